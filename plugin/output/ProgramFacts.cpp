@@ -123,8 +123,9 @@ public:
   }
 
   bool VisitFunctionDecl(FunctionDecl *F) override {
-    // These hide indeterminate values from MemorySanitizer.
     if (F->doesThisDeclarationHaveABody() && !isModelCode(*F)) {
+      IsInMain = F->isMain() || identifierOf(*F) == RenamedMain;
+      // These hide indeterminate values from MemorySanitizer.
       if (F->hasAttr<NoSanitizeAttr>() ||
           F->hasAttr<DisableSanitizerInstrumentationAttr>())
         Facts.Untestable = "a function that disables sanitizers";
@@ -153,6 +154,13 @@ public:
     // A call is visited before the references in its arguments.
     if (calls(*Call, "srand") && Call->getNumArgs() == 1)
       markSeeds(*Call->getArg(0));
+    for (const StringRef Name : {"srand", "srandom", "srand48"})
+      if (calls(*Call, Name) && Call->getNumArgs() == 1) {
+        ++Facts.Seedings;
+        Facts.MayRepeatSeed |=
+            Call->getArg(0)->isEvaluatable(Context) ||
+            (!IsInMain && !Call->getArg(0)->HasSideEffects(Context));
+      }
     // The harnesses define this function with an int parameter.
     if (calls(*Call, "__VERIFIER_assume") && Call->getNumArgs() == 1)
       if (const QualType T = Call->getArg(0)->getType();
@@ -243,6 +251,7 @@ private:
   reported::ProgramFacts &Facts;
   /// References to time() whose result only seeds the random number generator.
   llvm::DenseSet<const Expr *> Seeds;
+  bool IsInMain = false;
 };
 
 /// Records the features that matter even if they occur in unreachable code.
@@ -305,6 +314,8 @@ reported::ProgramFacts combineFacts(const reported::ProgramFacts &Input,
   // The instrumentation scans memory through volatile pointers, which does
   // not make the program's behavior depend on its environment.
   Output.HasVolatile = Input.HasVolatile;
+  Output.Seedings = Input.Seedings;
+  Output.MayRepeatSeed = Input.MayRepeatSeed;
   Output.Untestable = Input.Untestable;
   Output.IsVerificationTask = Input.IsVerificationTask;
   Output.HasOnlyChoices = Input.Nondet.empty() && !Output.Nondet.empty();

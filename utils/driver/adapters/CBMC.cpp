@@ -497,6 +497,7 @@ public:
       : Engine("cbmc", "bounded model checking; proves programs whose loops "
                        "unwind completely") {
     Caps.Profile = "cbmc";
+    Caps.Components = UsesCBMC;
     Caps.DataModels = DataModelSupport::Embedded;
     Caps.ProvesTermination = true;
     Caps.ChecksModelLimits = true;

@@ -275,6 +275,15 @@ enum class Priority {
   Fallback
 };
 
+/// The components that several engines may rely on for their proofs. A bug in
+/// one of them affects all of these engines.
+enum SharedComponent : unsigned {
+  UsesCBMC = 1,
+  UsesShapes = 2,
+  UsesExecution = 4,
+  UsesValueAnalysis = 8
+};
+
 /// The facts about an engine that the rest of the driver may depend on. The
 /// defaults describe a sound verifier that follows the conventions of SV-COMP.
 struct Capabilities {
@@ -285,6 +294,7 @@ struct Capabilities {
   const char *SketchOption = nullptr;
   DataModelSupport DataModels = DataModelSupport::Default;
   Priority Scheduling = Priority::Normal;
+  unsigned Components = 0; ///< A set of SharedComponent.
 
   /// `--engine auto` selects the engine if it is installed.
   bool IsDefault = true;

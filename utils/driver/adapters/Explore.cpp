@@ -382,6 +382,7 @@ public:
       : Engine("explore",
                "executes the program for combinations of small inputs") {
     Caps.IsTester = true;
+    Caps.Components = UsesExecution;
     Caps.ChecksModelLimits = true;
     Caps.HasPartialResults = true;
     Caps.ProvesTermination = true;

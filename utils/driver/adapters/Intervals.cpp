@@ -36,6 +36,7 @@ public:
                "interval analysis; a quick first engine for a chain") {
     Caps.DataModels = DataModelSupport::Any;
     Caps.IsDefault = false;
+    Caps.Components = UsesValueAnalysis;
     Caps.HasPartialResults = true;
   }
 

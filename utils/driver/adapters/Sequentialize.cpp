@@ -90,6 +90,7 @@ public:
     Caps.DataModels = DataModelSupport::Embedded;
     Caps.ChecksModelLimits = true;
     Caps.OmitsChoices = true;
+    Caps.Components = UsesCBMC;
   }
 
   std::string locate() const override { return cbmcEngine().locate(); }

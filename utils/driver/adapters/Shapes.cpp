@@ -180,6 +180,7 @@ public:
     Caps.ProvesTermination = true;
     Caps.ChecksModelLimits = true;
     Caps.VerifiesSlices = true;
+    Caps.Components = UsesShapes;
   }
 
   std::string locate() const override {

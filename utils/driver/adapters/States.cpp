@@ -100,6 +100,7 @@ public:
       : Engine("states",
                "executes a program with few inputs from each of its states") {
     Caps.IsTester = true;
+    Caps.Components = UsesExecution;
     Caps.RunsInChain = false;
     Caps.Scheduling = Priority::Fallback;
   }

@@ -302,9 +302,12 @@ PropertyResult readCommonResult(const CheckRequest &Request,
   if (isBareMetal(targetOfFlags(F.Unit->Source.ClangFlags)))
     R.Assumes.push_back(BareMetalAssumption);
   append_range(R.Notes, R.Assumes);
-  R.Notes.push_back("proved by " + R.Engine + " in " + seconds(R.Seconds));
+  R.Notes.push_back(R.proofNote());
   if (!F.Ignored.empty())
     R.Notes.push_back(ignoredText(F.Ignored.size()));
+  // No other prover understands these preconditions.
+  if (Request.CrossChecks)
+    R.setSecondProver("", Request.RequiresConfirmation);
   return R;
 }
 

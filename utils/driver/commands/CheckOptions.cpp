@@ -70,6 +70,7 @@ bool parseCheckOptions(const CheckRequest &Request, CheckOptions &Options) {
   Options.Jobs = Request.jobs();
   Options.Limits = Request.limits();
   Options.CrossChecks = Request.CrossChecks;
+  Options.RequiresConfirmation = Request.RequiresConfirmation;
   Options.End = Request.deadline();
   addModelOptions(Request, /*Otherwise=*/true, Options.PluginOptions,
                   Options.HasModels);

@@ -13,6 +13,7 @@
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Phases.h"
 #include "driver/portfolio/Portfolio.h"
+#include "driver/portfolio/SecondOpinion.h"
 #include "driver/program/ExcludedExecutions.h"
 #include "driver/report/HtmlReport.h"
 #include "driver/report/NextStep.h"
@@ -41,7 +42,8 @@ struct PropertyState {
   bool IsDone = false;
   /// Why the instrumentation may miss violations; empty if it is sound.
   std::string NoProof;
-  bool HasNothingWoven = false; ///< See PropertyStatus.
+  bool HasNothingWoven = false;     ///< See PropertyStatus.
+  std::vector<std::string> Assumed; ///< The properties that its proof assumes.
 };
 
 using Group = std::vector<PropertyState *>;
@@ -76,6 +78,24 @@ bool addLibrary(CheckRequest &Request, const std::string &Path) {
   Request.setPluginArg("library", Path);
   return writeFile(Path, Text + "\n" + keywordOf(External::Stateful).str() +
                              ": __VERIFIER_nondet\n");
+}
+
+/// Tests \p Proofs of the properties \p Names by execution, and meanwhile with
+/// a second prover.
+void testProofs(const CheckRequest &Request, const CheckOptions &Options,
+                const InstrumentedProgram &P, ArrayRef<std::string> Names,
+                ArrayRef<std::string> Assumed, MutableArrayRef<Verdict> Proofs,
+                RefutationHandler OnRefutation) {
+  const ProgramOptions Source(Request);
+  std::future<std::optional<Verdict>> Executions =
+      std::async(std::launch::async,
+                 [&] { return crossCheck(Source, P, Names, Options.End); });
+  seekSecondOpinions(Source, Options, P, Assumed, Proofs, OnRefutation);
+  if (std::optional<Verdict> Found = Executions.get()) {
+    TemporaryDirectory Dir;
+    (void)Dir.create();
+    OnRefutation(std::move(*Found), P, Dir);
+  }
 }
 
 /// Decides the default properties. The provers run as runPhases() directs, while
@@ -151,6 +171,8 @@ private:
   bool IsFirst = true;
   /// The program of the first query, which has all properties.
   InstrumentedProgram First;
+  std::vector<const Engine *>
+      Exhausted; ///< They have proved all that they can.
   std::atomic<bool> StopQuery{false}, StopSearch{false}, HasWriteError{false};
 
   mutable std::recursive_mutex Lock; ///< Guards the following members.
@@ -199,11 +221,9 @@ void Checker::found(Verdict V, const InstrumentedProgram &P,
     return;
   }
   // After a violation, the proofs cover only the executions that avoid it.
-  if (I.V.S == IsTrue &&
-      none_of(
-          Items,
-          [](const PropertyState &Other) { return Other.V.S == IsFalse; }) &&
-      !is_contained(V.Notes, ContradictsProof))
+  if (I.V.S == IsTrue && none_of(Items, [](const PropertyState &Other) {
+        return Other.V.S == IsFalse;
+      }))
     V.Notes.push_back(ContradictsProof);
   I.V = std::move(V);
   I.IsDone = true;
@@ -228,7 +248,7 @@ std::optional<Verdict> Checker::partialProof(const std::string &Property,
   Proof.S = IsTrue;
   Proof.DecidedBy = V.ProvedBy;
   Proof.Engine = V.ProvedBy->name().str();
-  Proof.Notes = {"proved by " + Proof.Engine};
+  Proof.Notes = {Proof.proofNote()};
   addAssumptions(ProgramOptions(Request), P.T, Proof);
   return Proof;
 }
@@ -258,18 +278,25 @@ void Checker::note(const InstrumentedProgram &P, const TemporaryDirectory &Dir,
       I->V = V;
       specializeNotes(I->V, Name);
       I->V.S = V.S == IsTrue || IsTrivial ||
-                       (V.FoundNoViolation && I->NoProof.empty())
+                       (V.FoundNoViolation && V.PassedBy && I->NoProof.empty())
                    ? IsTrue
                    : IsUnknown;
-      if (I->V.S == IsTrue && V.S != IsTrue)
-        I->V.Notes = {IsTrivial ? ProvedWithoutEngine
-                                : "proved together with other properties"};
+      // The prover of this property may differ from that of the whole query.
+      if (I->V.S == IsTrue &&
+          (V.S != IsTrue ||
+           (IsTrivial && V.DecidedBy &&
+            !(V.DecidedBy == V.ProvedBy && is_contained(V.Proved, Name))))) {
+        I->V.DecidedBy = IsTrivial ? nullptr : V.PassedBy;
+        I->V.Engine = I->V.DecidedBy ? I->V.DecidedBy->name().str() : "";
+        I->V.Notes = {I->V.proofNote()};
+      }
       erase_if(I->V.Preconditions,
                [&](const Precondition &N) { return N.Automaton != Name; });
     }
     I->V.Property = Name;
     I->V.Sites = collectCheckSites(P, Name);
     I->IsDone = I->V.S == IsTrue;
+    I->Assumed = Assumed;
     if (I->IsDone)
       Cache->insert(I->V, Assumed);
   }
@@ -312,6 +339,9 @@ int Checker::runQuery(CheckOptions &Options, Limits Within, Guard &Held) {
     erase_if(Options.Engines, [](const EngineInstance &C) {
       return C.capabilities().Input == InputKind::Source;
     });
+  for (const Engine *E : V.GaveUp)
+    if (E->capabilities().Input == InputKind::Source)
+      Exhausted.push_back(E);
   Preconditions = V.Preconditions;
   note(P, Dir, std::move(V), Assumed);
   return 0;
@@ -372,21 +402,34 @@ Checker::startBugSearch(const std::vector<std::string> &PluginArgs) {
 
 void Checker::crossCheckProofs() {
   std::vector<std::string> Proved;
+  std::vector<Verdict> Proofs;
   Guard Held(Lock);
   for (const PropertyState &I : Items) {
-    // After a violation, the proofs cover only the executions that avoid it.
-    if (I.V.S == IsFalse)
-      return;
     if (I.V.S == IsTrue)
       Proved.push_back(I.Of.Name);
+    // A proof from the cache has had its second opinion.
+    if (I.V.S == IsTrue && !I.V.SecondProver)
+      Proofs.emplace_back(I.V).GaveUp = Exhausted;
   }
+  const std::vector<std::string> Assumed = violated();
   Held.unlock();
-  TemporaryDirectory Dir;
-  if (std::optional<Verdict> Found =
-          crossCheck(ProgramOptions(Request), First, Proved, W.End)) {
-    (void)Dir.create();
-    found(std::move(*Found), First, Dir);
-  }
+  InstrumentedProgram P = First;
+  for (const Precondition &Each : Preconditions)
+    P.PluginArgs.push_back("precondition=" + Each.Condition);
+  testProofs(Request, W, P, Proved, Assumed, Proofs,
+             [&](Verdict V, const auto &In, const auto &Dir) {
+               found(std::move(V), In, Dir);
+             });
+  Held.lock();
+  for (const Verdict &Proof : Proofs)
+    for (PropertyState &I : Items) {
+      if (I.Of.Name != Proof.Property || I.V.S != IsTrue)
+        continue;
+      I.V = Proof;
+      Cache->erase(I.Of.Name);
+      if (I.V.S == IsTrue)
+        Cache->insert(I.V, I.Assumed);
+    }
 }
 
 void Checker::annotate(const BugSearchSummary &Search) {
@@ -431,7 +474,10 @@ int Checker::run() {
   std::future<BugSearchSummary> Search = startBugSearch(PluginArgs);
   const bool IsFunction = Request.hasEntry();
   const double ForCrossCheck =
-      W.CrossChecks && !IsFunction ? std::min(1.0, W.Limits.Seconds / 10) : 0;
+      W.RequiresConfirmation ? W.Limits.Seconds / 3
+      : W.CrossChecks && !IsFunction
+          ? std::min(SecondOpinionSeconds, W.Limits.Seconds / 10)
+          : 0;
   EndOfQueries = after(secondsLeft({W.End}) - ForCrossCheck);
   const int Status = runPhases(*this, W.Engines, secondsLeft({EndOfQueries}),
                                IsFunction, systemClock());
@@ -451,35 +497,46 @@ int Checker::run() {
   return HasWriteError ? IsError : Status;
 }
 
-/// Decides the properties \p Names together, within the time limit. Returns 0,
-/// or an exit status after an error.
+/// Decides the properties \p Names together, within the time limit, and
+/// publishes the verdict \p V. Returns 0, or an exit status after an error.
 int decideProperty(const CheckRequest &Request, const CheckOptions &W,
                    ArrayRef<std::string> Names, const TemporaryDirectory &Dir,
                    InstrumentedProgram &P, Verdict &V) {
-  const TimeLimitScope Limit(W.End);
+  std::optional<TimeLimitScope> Limit(W.End);
   ProofCache Cache(Request, W);
   if (std::optional<Verdict> Known = Cache.lookup(V.Property)) {
     V = std::move(*Known);
-    return 0;
+    return publish(Request, P, Dir, V) ? 0 : IsError;
   }
   if (int Status = checkQuery(Request, W, W.Limits.until(W.End), Dir, P, V))
     return Status;
+  if (V.S == IsUnknown) {
+    V.NextStep = suggestNextStep(Request, P, V);
+    if (!missingProverHint(Request).empty())
+      V.Notes.push_back(missingProverHint(Request));
+  }
+  std::optional<Verdict> Refutation;
+  bool IsPublished = false;
   if (V.S == IsTrue && W.CrossChecks)
-    if (std::optional<Verdict> Found =
-            crossCheck(ProgramOptions(Request), P, Names, W.End)) {
-      V = std::move(*Found);
-    }
+    testProofs(Request, W, P, Names, /*Assumed=*/{}, V,
+               [&](Verdict Found, const auto &In, const auto &Files) {
+                 if (Refutation)
+                   return;
+                 Refutation.emplace(std::move(Found))
+                     .Notes.push_back(ContradictsProof);
+                 IsPublished = publish(Request, In, Files, *Refutation);
+               });
+  if (Refutation) {
+    V = std::move(*Refutation);
+    return IsPublished ? 0 : IsError;
+  }
   // Without time left, the tests of the proof may have been cut short.
   if (V.S == IsTrue && secondsLeft({W.End}) > 0) {
     Cache.insert(V);
     Cache.save();
   }
-  if (V.S != IsUnknown)
-    return 0;
-  V.NextStep = suggestNextStep(Request, P, V);
-  if (!missingProverHint(Request).empty())
-    V.Notes.push_back(missingProverHint(Request));
-  return 0;
+  Limit.reset();
+  return publish(Request, P, Dir, V) ? 0 : IsError;
 }
 
 int checkNamed(const CheckRequest &Request, const CheckOptions &W,
@@ -494,8 +551,6 @@ int checkNamed(const CheckRequest &Request, const CheckOptions &W,
   V.Property = join(Names, "+");
   if (int Status = decideProperty(Request, W, Names, Dir, P, V))
     return Status;
-  if (!publish(Request, P, Dir, V))
-    return IsError;
   Target.addJoint(V, Names);
   return 0;
 }

@@ -63,8 +63,12 @@ static bool parseValue(const OptionValue &Value, CheckRequest &R) {
     return Value.size(R.InputSize.emplace());
   if (Name == "--malloc")
     return Value.choice("never-fails", "may-fail", R.MallocMayFail.emplace());
-  if (Name == "--cross-check")
-    return Value.choice("no", "yes", R.CrossChecks);
+  if (Name == "--cross-check") {
+    R.RequiresConfirmation = Value.Text == "required";
+    R.CrossChecks = R.RequiresConfirmation || Value.Text == "yes";
+    return Value.expect(R.CrossChecks || Value.Text == "no",
+                        "must be 'no', 'yes' or 'required'");
+  }
   if (Name == "--preconditions")
     return Value.choice("admissible", "any", R.AllowsAnyPrecondition);
   return true;

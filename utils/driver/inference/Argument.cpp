@@ -160,8 +160,6 @@ Answer argumentOf(const Sketch &K, const Filling &Proved) {
   }
   for (const std::string &Each : A.Unproved)
     A.Notes.push_back("candidate not proved and not needed: " + Each);
-  if (Proved.Overflows == Overflow::EndsPath)
-    A.Notes.push_back("assumed: no signed operation overflows");
   if (K.ChecksTermination && !K.Trusted.empty())
     A.Notes.push_back("assumed: these functions return: " +
                       join(K.Trusted, ", "));

@@ -18,6 +18,9 @@ Search::Search(SketchOracle &Oracle)
       AttemptsLeft(maxAttempts(Oracle.K)) {
   With.Links.flip();
   With.TracesIterations = false;
+  if (Oracle.S.T.Property.OverflowMayDiverge &&
+      Oracle.S.T.Property.ChecksTermination)
+    With.Overflows = Overflow::Havocs;
   for (size_t I = 0; I < With.Guesses.size(); ++I) {
     const CutPoint &P = Oracle.K.Places[I];
     Places.push_back({P, With.Guesses[I] = firstGuess(Oracle.K, P),
@@ -27,7 +30,9 @@ Search::Search(SketchOracle &Oracle)
 
 void Search::sampleExecutions() {
   HasRun = true;
-  for (const Path &Run : Oracle.run(With.Overflows)) {
+  for (const Path &Run :
+       Oracle.run(With.Overflows == Overflow::Wraps ? Overflow::Wraps
+                                                    : Overflow::EndsPath)) {
     // If a native execution reaches the error, give up in favor of the more
     // exact sketch, unless the program queries pointer validity: a native
     // execution models memory less precisely than CBMC.
@@ -46,9 +51,11 @@ void Search::sampleExecutions() {
   }
   for (Place &Here : Places) {
     Here.Shown.clear();
-    Here.At = any_of(Here.P.Terms, [](const Term &T) { return T.IsGiven; })
-                  ? Stage::WithFacts
-                  : Stage::Alone;
+    Here.At =
+        EndsWithoutOverflow ||
+                any_of(Here.P.Terms, [](const Term &T) { return T.IsGiven; })
+            ? Stage::WithFacts
+            : Stage::Alone;
     if (Here.G.Ranking && !Here.HasDecreased && Here.At == Stage::Alone)
       findRanking(Here);
   }
@@ -133,8 +140,18 @@ void Search::learn(ArrayRef<Path> Paths) {
   if (!std::exchange(With.TracesIterations, true)) {
     if (Oracle.K.ChecksReachability)
       sampleExecutions();
-    else if (Oracle.S.T.Property.MayAssumeNoOverflow)
+    else if (With.Overflows == Overflow::Havocs)
       With.Overflows = Overflow::EndsPath;
+    return;
+  }
+  // The ranking functions are known, and only invariants are missing.
+  if (EndsWithoutOverflow && any_of(Places, [](const Place &Here) {
+        return Here.At < Stage::WithFacts;
+      })) {
+    if (!HasRun)
+      sampleExecutions();
+    for (Place &Here : Places)
+      Here.At = std::max(Here.At, Stage::WithFacts);
     return;
   }
   HasLearnt = false;
@@ -173,16 +190,13 @@ void Search::learn(ArrayRef<Path> Paths) {
   sampleExecutions();
 }
 
-/// Returns true if the proof also holds when signed overflow wraps around.
-bool Search::holdsIfWrapping() {
-  Filling Wrapping = With;
-  Wrapping.Overflows = Overflow::Wraps;
-  Wrapping.TracesIterations = false;
-  const auto Paths = Oracle.check(Wrapping, Oracle.S.left() / 4);
-  if (!Paths || !Paths->empty())
-    return false;
-  With.Overflows = Overflow::Wraps;
-  return true;
+/// Continues a search that has succeeded for the executions without a signed
+/// overflow. Now an overflow has any result, so invariants must exclude those
+/// that decide a loop.
+void Search::allowOverflows() {
+  EndsWithoutOverflow = true;
+  With.Overflows = Overflow::Havocs;
+  AttemptsLeft = maxAttempts(Oracle.K);
 }
 
 bool Search::run(double Spare) {
@@ -216,9 +230,10 @@ bool Search::run(double Spare) {
     }
     const bool HasAll = none_of(
         Places, [](const Place &Here) { return Here.At == Stage::Open; });
-    if (HasAll && With.Overflows != Overflow::Wraps &&
-        !std::exchange(HasWrapped, true))
-      IsAll |= holdsIfWrapping();
+    if (HasAll && With.Overflows == Overflow::EndsPath) {
+      allowOverflows();
+      continue;
+    }
     IsOver = IsAll;
     IsProved = IsAll && HasAll;
     for (Place &Here : Places)
@@ -230,6 +245,9 @@ bool Search::run(double Spare) {
 Answer Search::answer() const {
   if (IsProved)
     return argumentOf(Oracle.K, With);
+  if (EndsWithoutOverflow)
+    return Answer::unknown("terminates unless a signed operation overflows, "
+                           "which is not excluded; try --property no-overflow");
   if (!HasAnswered)
     return Oracle.Failure;
   if (!IsOver)

@@ -66,12 +66,12 @@ private:
   bool learnFromPath(const Path &P);
   void findRanking(Place &Here);
   void learn(llvm::ArrayRef<Path> Paths);
-  bool holdsIfWrapping();
+  void allowOverflows();
 
   SketchOracle &Oracle;
   Filling With;
   std::deque<Place> Places;
-  bool HasRun = false, HasWrapped = false, HasConditions = false,
+  bool HasRun = false, EndsWithoutOverflow = false, HasConditions = false,
        IsOver = false, IsProved = false;
   bool HasAnswered = true; ///< CBMC answered the last query.
   /// The last counterexamples changed a guessed invariant or ranking function.

@@ -13,6 +13,7 @@ SketchEngine::SketchEngine(const char *Name, const char *Description,
     : Engine(Name, Description) {
   Caps.Input = InputKind::Sketch;
   Caps.SketchOption = SketchOption;
+  Caps.Components = UsesCBMC;
   Caps.DataModels = DataModelSupport::Embedded;
   Caps.ChecksModelLimits = true;
   Caps.HandlesImplicitCalls = true;

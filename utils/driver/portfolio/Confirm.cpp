@@ -5,8 +5,10 @@
 #include "driver/portfolio/Models.h"
 #include "driver/support/Cache.h"
 #include "driver/support/Limits.h"
+#include "harness/api/Names.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include <set>
 
 using namespace llvm;
 
@@ -86,6 +88,24 @@ bool dependsOnUnreplayableChoices(const Answer &A, const InstrumentedProgram &P,
   // model that only approximates that library, so the refutation stands.
   const auto Facts = readReport(ReplayReport).Program;
   return Facts && !Facts->CallsRealLibrary;
+}
+
+/// Returns true if the violation in \p R may need time to stand still, which
+/// the models of clocks allow.
+bool mayNeedStoppedClock(const Replayed &R, const InstrumentedProgram &P) {
+  std::set<uint64_t> Readers;
+  bool Rereads = false, HasSlept = false, MeasuresSleep = false;
+  for (const Step &S : R.Steps) {
+    HasSlept |= !Readers.empty() && api::matches(S.Where.Within, "*sleep");
+    if (!api::matches(S.Where.Within,
+                      "time times clock clock_gettime gettimeofday "
+                      "timespec_get getrusage ftime"))
+      continue;
+    Rereads |= !Readers.insert(S.Where.Line).second;
+    MeasuresSleep |= HasSlept;
+  }
+  return MeasuresSleep ||
+         (Rereads && isEndless(explain(R, P.Report), P.Report));
 }
 
 } // namespace
@@ -173,10 +193,16 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
              (P.T.Facts.HasThreads || !P.T.Linked.Stubs.empty())) {
     Caveat = "the execution may be infinite only if the scheduler or an "
              "undefined function repeats one choice forever";
+  } else if (R.Confirmed && P.Granted.empty() && mayNeedStoppedClock(R, P)) {
+    Caveat = "the execution may need a clock that stands still";
   } else if (R.Confirmed) {
     // A non-terminating execution must be free of undefined behavior. Other
     // violations stand even after an overflow.
-    if (!R.Overflow.empty() && (P.T.Property.OverflowMayDiverge || A.IsEndless))
+    if (!R.Overflow.empty() &&
+        (A.IsEndless || (P.T.Property.OverflowMayDiverge &&
+                         (P.T.Property.ChecksOnlyTermination ||
+                          !P.T.Property.ChecksTermination ||
+                          isEndless(explain(R, P.Report), P.Report)))))
       Caveat =
           "the execution depends on undefined signed overflow: " + R.Overflow;
   } else if (!A.Reason.empty()) {

@@ -257,25 +257,23 @@ std::optional<Verdict> crossCheck(const ProgramOptions &Source,
       compileUnmodified(Source, S, {"-c", "-o", Object}) &&
       findNondeterminism(P.T, Object, /*HasInput=*/true).empty())
     append_range(Sanitizers, sanitizerFlags(Sanitize::Initialization));
+  std::vector<ProgramInputs> Clean = sampleInputs(P.T);
   for (const std::string &Sanitizer : Sanitizers) {
-    if (!buildSanitized(Source, S, Sanitizer))
+    if (Clean.empty() || !buildSanitized(Source, S, Sanitizer))
       break;
-    for (const ProgramInputs &Inputs : sampleInputs(P.T)) {
+    for (const ProgramInputs &Inputs : std::exchange(Clean, {})) {
       const ProcessStatus E = runSanitized(S, Inputs, S.timeForStep(1, 1));
       if (E.Termination == ProcessStatus::How::TimedOut)
         return std::nullopt;
       const std::string Fault = E.exitedWith(0) ? "" : lastFaultIn(S.log());
-      if (Fault.empty() || Fault == "ABRT")
-        continue;
-      // After other undefined behavior, no later report is meaningful.
+      // After another fault, no later report on this input is meaningful.
       const std::string Property = automatonForFault(Fault, P);
-      if (!is_contained(Proved, Property))
-        return std::nullopt;
-      Verdict V = sanitizerVerdict(
-          Property, Fault, firstLocationIn(S.log(), Source.Files),
-          reproducerCommand(Source, {"-g", Sanitizer, "-lm"}, Inputs));
-      V.Notes.push_back(ContradictsProof);
-      return V;
+      if (Fault.empty() || Fault == "ABRT")
+        Clean.push_back(Inputs);
+      else if (is_contained(Proved, Property))
+        return sanitizerVerdict(
+            Property, Fault, firstLocationIn(S.log(), Source.Files),
+            reproducerCommand(Source, {"-g", Sanitizer, "-lm"}, Inputs));
     }
   }
   return std::nullopt;

@@ -86,6 +86,11 @@ public:
   int solve(Verdict &V);
   /// Runs the engines without replaying their alarms.
   Answer solveSubquery();
+  /// Like solve(); see runSecondQuery().
+  int solveAgain(Verdict &V) {
+    IsRepeated = true;
+    return solve(V);
+  }
 
   EngineResult run(const EngineInstance &Instance, const Limits &Own) override;
   bool isDecisive(const EngineResult &Result) override;
@@ -118,7 +123,8 @@ private:
   TemporaryDirectory TestersDir;
   /// The path of the program for the instances with EngineInstance::IsForProof.
   std::string ProgramForProofs;
-  bool IsSubquery = false;
+  bool IsSubquery = false, IsRepeated = false;
+  std::atomic<int> ProversLeft{0};
   bool HasNative = false;
   std::string Property;
   std::atomic<bool> IsOutOfTime{false};
@@ -306,7 +312,9 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
 }
 
 bool Query::isDecisive(const EngineResult &Result) {
-  if (isBadCall(Result.Run))
+  if (isBadCall(Result.Run) ||
+      (IsRepeated && Result.Producer.capabilities().Proves &&
+       --ProversLeft == 0))
     return true;
   if (Result.Reply.K == Answer::Kind::False)
     return P.Alarms.Refusal.empty();
@@ -334,7 +342,8 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
   if (V.S == IsTrue && P.T.Property.ChecksOnlyTermination &&
       V.Proof.Notes.empty())
     V.Notes.push_back("terminates: no execution repeats a state");
-  rejectVacuousProof(Source, P, Dir, V);
+  if (!IsRepeated)
+    rejectVacuousProof(Source, P, Dir, V);
   addAssumptions(Source, P.T, V);
   rejectIncompleteProof(P.T.Linked, V);
   if (Alarm)
@@ -383,12 +392,25 @@ int Query::solve(Verdict &V) {
     erase_if(Engines, [&](const EngineInstance &E) {
       return SourceBytes < E.capabilities().MinSourceBytes;
     });
-  addProofInstances();
-  addNativeInstances();
-  giveHeadStart();
+  if (IsRepeated) {
+    ProversLeft = count_if(Engines, [](const EngineInstance &E) {
+      return E.capabilities().Proves;
+    });
+    if (!ProversLeft)
+      return 0;
+  } else {
+    addProofInstances();
+    addNativeInstances();
+    giveHeadStart();
+  }
   Begin = systemClock().now();
-  const std::vector<EngineResult> Results =
+  std::vector<EngineResult> Results =
       runEngines(Engines, *this, Within, systemClock());
+  // A contradiction would give "unknown", and leave the first proof standing.
+  if (IsRepeated && any_of(Results, [](const EngineResult &R) {
+        return R.Reply.K == Answer::Kind::False && R.Run.Confirmed;
+      }))
+    erase_if(Results, [](const EngineResult &R) { return !R.Run.Confirmed; });
   conclude(Results, V);
   return 0;
 }
@@ -421,6 +443,15 @@ Answer runSubquery(const ProgramOptions &Source, const CheckOptions &Options,
   return Query(Source, Options, Within, Dir, P).solveSubquery();
 }
 
+Verdict runSecondQuery(const ProgramOptions &Source,
+                       const CheckOptions &Options, Limits Within,
+                       const TemporaryDirectory &Dir, InstrumentedProgram &P,
+                       const std::string &Property) {
+  Verdict V;
+  V.Property = Property;
+  return Query(Source, Options, Within, Dir, P).solveAgain(V) ? Verdict() : V;
+}
+
 int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
                  Limits Within, const TemporaryDirectory &Dir,
                  InstrumentedProgram &P, Verdict &V) {
@@ -444,7 +475,7 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
     return Query(Source, Options, Within, Dir, P).solve(V);
   V.S = IsTrue;
   V.FoundNoViolation = true;
-  V.Notes = {ProvedWithoutEngine};
+  V.Notes = {V.proofNote()};
   if (P.T.Property.ChecksTermination)
     append_range(V.Notes, terminationNotes(P.Report));
   addAssumptions(Source, P.T, V, /*HasEngine=*/false);

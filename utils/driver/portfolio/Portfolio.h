@@ -14,10 +14,6 @@
 
 namespace transver {
 
-/// The note on a proof by the plugin's static analyses.
-constexpr char ProvedWithoutEngine[] =
-    "proved without an engine: no operation can violate the property";
-
 /// The options of `check` that control the portfolio.
 struct CheckOptions {
   std::vector<EngineInstance> Engines;
@@ -31,6 +27,7 @@ struct CheckOptions {
   /// requested.
   bool ExportsInvariants = false;
   bool CrossChecks = true; ///< Proofs are tested by execution (CrossCheck.h).
+  bool RequiresConfirmation = false; ///< See SecondOpinion.h.
   AlarmDetail Detail;
   /// Stop at the first engine that finds no violation, even if that does not
   /// prove all the properties.
@@ -48,6 +45,13 @@ struct CheckOptions {
 int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
                  Limits Within, const TemporaryDirectory &Dir,
                  InstrumentedProgram &P, Verdict &V);
+
+/// Like runPortfolio(), for a program \p P that is already transformed and has
+/// a proof. Fuzzers run only as long as a prover does.
+Verdict runSecondQuery(const ProgramOptions &Source,
+                       const CheckOptions &Options, Limits Within,
+                       const TemporaryDirectory &Dir, InstrumentedProgram &P,
+                       const std::string &Property);
 
 /// Like runPortfolio(), for a program that an engine has derived from the
 /// user's. Returns the combined answer, without replaying an alarm.

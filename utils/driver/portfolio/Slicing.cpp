@@ -238,6 +238,7 @@ public:
     Caps.HandlesAssembly = true;
     Caps.ChecksModelLimits = true;
     Caps.RunsInChain = false;
+    Caps.Components = UsesCBMC | UsesShapes | UsesValueAnalysis;
     Caps.MinSourceBytes = 20000;
   }
 

@@ -8,6 +8,7 @@
 #include "driver/replay/Trace.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Target.h"
+#include "harness/api/Names.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -17,8 +18,7 @@ using namespace llvm;
 
 namespace transver {
 
-/// Returns true if \p C is a non-terminating execution.
-static bool isEndless(const Counterexample &C, const reported::Report &Report) {
+bool isEndless(const Counterexample &C, const reported::Report &Report) {
   return any_of(C.Events, [&](const Counterexample::Event &E) {
     return E.K == Counterexample::Event::Kind::Violation &&
            any_of(Report.Automata, [&](const reported::Automaton &A) {
@@ -77,7 +77,12 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
     for (const auto &[Property, Reason] : F.Reply.ReasonByProperty)
       V.NoteByProperty[Property] = Remark(Reason).by(F.Producer.Name);
     V.Tested += F.Reply.Tested;
+    if (!isDefinite(F.Reply))
+      V.GaveUp.push_back(F.Producer.E);
   }
+  if (True && !False &&
+      (IsProof(*True) || !True->NoProof || *True->NoProof == NoProof))
+    V.PassedBy = True->Producer.E;
   const EngineResult *By = nullptr;
   if (True && IsProof(*True) && False && NoAlarm.empty()) {
     V.Notes.push_back(
@@ -88,8 +93,6 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
   if (True && IsProof(*True) && !(False && NoAlarm.empty())) {
     By = True;
     V.S = IsTrue;
-    V.Notes.push_back("proved by " + By->Producer.Name + " in " +
-                      seconds(By->Seconds));
     V.Proof = By->Reply;
     V.Notes.insert(V.Notes.end(), By->Reply.Notes.begin(),
                    By->Reply.Notes.end());
@@ -121,6 +124,8 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
     V.DecidedBy = By->Producer.E;
     V.Engine = By->Producer.Name;
     V.Seconds = By->Seconds;
+    if (By == True)
+      V.Notes.insert(V.Notes.begin(), V.proofNote());
     return V;
   }
   if (True)
@@ -149,6 +154,33 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
   return V;
 }
 
+/// Returns true if the replay \p Run has chosen pseudo-random numbers that the
+/// real generator may be unable to yield.
+static bool choosesFixedNumbers(const ProgramOptions &Source, const Task &T,
+                                const Replayed &Run) {
+  bool HasEntropy = false;
+  for (const Step &S : Run.Steps) {
+    if (api::matches(S.Where.Within, "rand_r erand48 nrand48 jrand48"))
+      return true;
+    if (api::matches(S.Where.Within, "rand random drand48 lrand48 mrand48"))
+      // Verification tasks mean an unseeded generator to be an input.
+      return T.Facts.Seedings
+                 ? T.Facts.Seedings > 1 || T.Facts.MayRepeatSeed || !HasEntropy
+                 : !T.Facts.IsVerificationTask && !Source.HasEntry;
+    HasEntropy = true;
+  }
+  return false;
+}
+
+static void withdrawAlarm(const std::string &Caveat, Verdict &V) {
+  V.S = IsUnknown;
+  V.Confirmed = false;
+  V.Notes = {V.Engine +
+             " reports a violation that may be a false alarm: " + Caveat};
+  V.Alarm = {};
+  V.Run = {};
+}
+
 /// Qualifies the violation \p V, which no run of the unmodified program shows.
 /// \p FoundNote is the index of the note that says how it was confirmed.
 static void qualifyUnreproduced(const InstrumentedProgram &P, size_t FoundNote,
@@ -175,19 +207,15 @@ static void qualifyUnreproduced(const InstrumentedProgram &P, size_t FoundNote,
   else if (IsSanitizable && !P.T.Facts.ImpreciselyChecked.empty())
     Caveat = "no sanitizer confirms it, and the program has " +
              P.T.Facts.ImpreciselyChecked;
-  if (!Caveat.empty()) {
-    V.S = IsUnknown;
-    V.Notes = {V.Engine +
-               " reports a violation that may be a false alarm: " + Caveat};
-    V.Alarm = {};
-    V.Run = {};
-  } else if (!Chosen.empty()) {
+  if (!Caveat.empty())
+    withdrawAlarm(Caveat, V);
+  else if (!Chosen.empty())
     V.Notes[FoundNote].Text +=
-        " with library models (not reproduced with the real C library)";
-  } else if (IsSanitizable && !isCrossCompiled(P.T.Flags)) {
-    V.Notes.push_back(
-        "not reproduced with a sanitizer on the unmodified program");
-  }
+        " with simulated results of " +
+        listOf(std::vector<std::string>(Chosen.begin(), Chosen.end()));
+  else if (IsSanitizable && !isCrossCompiled(P.T.Flags))
+    V.Notes[FoundNote].Text +=
+        " with the property's checks, which are stricter than the sanitizers";
 }
 
 void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
@@ -233,6 +261,10 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
       V.Notes.push_back("called with" + Text);
     }
   }
+  if (V.Reproducer.empty() && choosesFixedNumbers(Source, P.T, V.Run))
+    return withdrawAlarm(
+        "it needs pseudo-random numbers that the program's seed may not yield",
+        V);
   const auto Trace = [&](Traced Level) {
     return traceAlarm(Source.within({End}), P, Alarm.Reply, Dir, Level);
   };

@@ -49,6 +49,11 @@ struct Verdict : PropertyResult {
   /// The engine that proved the properties in Proved.
   const transver::Engine *ProvedBy = nullptr;
   const transver::Engine *DecidedBy = nullptr; ///< Null if no engine decided.
+  /// An engine that found no violation, is not contradicted, and has no caveat
+  /// of its own. It proves the properties whose instrumentation is sound.
+  const transver::Engine *PassedBy = nullptr;
+  /// The engines that ended without a verdict, and were not interrupted.
+  std::vector<const transver::Engine *> GaveUp;
   /// The result relies on stubs for undefined functions, which --strict does
   /// not accept.
   bool IsAssumed = false;
@@ -77,6 +82,9 @@ struct Verdict : PropertyResult {
 /// failed.
 Verdict decide(llvm::ArrayRef<EngineResult> Done, llvm::StringRef NoAlarm,
                llvm::StringRef NoProof, const EngineResult *&Alarm);
+
+/// Returns true if \p C is a non-terminating execution.
+bool isEndless(const Counterexample &C, const reported::Report &Report);
 
 /// Selects the traces of a violating execution that describeAlarm() records.
 /// Each trace costs another replay.

@@ -139,11 +139,9 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
         return StringRef(A.Property).ltrim() == ResponseFormula;
       });
   T.Property.OverflowMayDiverge =
-      (T.Property.ChecksOnlyTermination ||
-       (T.Property.ChecksLiveness && !T.Property.ChecksTermination)) &&
+      T.Property.ChecksLiveness &&
+      automatonForFault("signed-integer-overflow", P).empty() &&
       !definesOverflow(T.Flags);
-  T.Property.MayAssumeNoOverflow =
-      T.Property.OverflowMayDiverge && !Source.IsStrict;
   T.Property.HasCandidates = any_of(
       P.PluginArgs, [](StringRef W) { return W.consume_front("candidate="); });
   T.Property.MustTerminate =

@@ -32,9 +32,6 @@ struct PropertyTraits {
   /// Signed overflow is undefined, so an execution that overflows cannot be
   /// said to terminate.
   bool OverflowMayDiverge = false;
-  /// A termination proof may assume that no signed operation overflows,
-  /// provided that it reports this assumption.
-  bool MayAssumeNoOverflow = false;
   /// The user supplied candidate invariants or ranking functions.
   bool HasCandidates = false;
   /// An invalid memory access violates one of the properties.

@@ -120,6 +120,9 @@ json::Object asJSON(const PropertyResult &R, bool IsForPage) {
     O["engine"] = R.Engine;
     O["seconds"] = std::round(R.Seconds * 1000) / 1000;
   }
+  if (R.S == IsTrue && R.SecondProver)
+    O["confirmed_by"] = R.SecondProver->empty() ? json::Value(nullptr)
+                                                : json::Value(*R.SecondProver);
   if (R.S == IsTrue && !R.Assumes.empty())
     O["assumptions"] = asTexts(R.Assumes);
   for (const Precondition &Each : R.Preconditions)

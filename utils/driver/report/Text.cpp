@@ -136,7 +136,10 @@ void printSummary(const CheckRequest &Request, const TargetResult &Target) {
     const Status S = Row.status();
     outs() << left_justify(Label, Width)
            << styled(outs(), styleOf(S), nameOf(S) + (S == IsTrue ? "" : ": "))
-           << escapeLocations(Row.worst().summary().str()) << '\n';
+           << (S == IsTrue && Row.worst().SecondProver
+                   ? " " + Row.worst().provers()
+                   : escapeLocations(Row.worst().summary().str()))
+           << '\n';
     for (const PropertyResult &R : Row.Properties)
       printPreconditions(R, Width, outs());
     printDetails(Row.worst(), Width, outs(), /*IsOverview=*/true);

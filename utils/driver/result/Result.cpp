@@ -1,6 +1,7 @@
 //===- Result.cpp - The outcome of a check --------------------------------===//
 
 #include "driver/result/Result.h"
+#include "driver/support/Limits.h"
 
 using namespace llvm;
 
@@ -40,6 +41,34 @@ Remark PropertyResult::summary() const {
   return {E.Where, E.Column, E.Operation.empty() ? Property : E.Operation};
 }
 
+std::string PropertyResult::provers() const {
+  return "by " + (Engine.empty() ? StaticAnalysis : Engine) +
+         (!SecondProver           ? ""
+          : SecondProver->empty() ? " only"
+                                  : ", confirmed by " + *SecondProver);
+}
+
+std::string PropertyResult::proofNote() const {
+  if (Engine.empty())
+    return "proved " + (SecondProver ? provers() : "without an engine") +
+           ": no operation can violate the property";
+  return "proved " + provers() +
+         (Seconds == 0 ? ""
+                       : (SecondProver ? ", in " : " in ") + seconds(Seconds));
+}
+
+void PropertyResult::setSecondProver(const std::string &Name, bool IsRequired) {
+  assert(S == IsTrue && "not a proof");
+  const auto Old = find(Notes, Remark(proofNote()));
+  SecondProver = Name;
+  if (IsRequired && Name.empty())
+    setUnknown(UnknownReason::Unconfirmed,
+               "a proof " + provers() +
+                   " does not satisfy --cross-check=required");
+  else
+    (Old == Notes.end() ? Notes.emplace_back() : *Old) = proofNote();
+}
+
 std::vector<std::string> PropertyResult::noteTexts() const {
   std::vector<std::string> Texts;
   for (const Remark &Note : Notes)
@@ -74,7 +103,8 @@ const PropertyResult &TargetResult::worst() const {
   static const PropertyResult Nothing;
   const auto Severity = [](const PropertyResult &R) {
     return std::tuple(R.S == IsFalse, R.S == IsError, R.S != IsTrue,
-                      R.S == IsUnknown ? int(R.Reason) : 0);
+                      R.S == IsUnknown ? int(R.Reason) : 0,
+                      R.SecondProver == "");
   };
   const auto Worst = std::max_element(
       Properties.begin(), Properties.end(),

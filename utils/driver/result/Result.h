@@ -58,6 +58,7 @@ struct Precondition {
 enum class UnknownReason {
   Unsupported,    ///< No selected engine checks this property of such a target.
   OtherViolation, ///< Checking stopped at another property, or in a callee.
+  Unconfirmed,    ///< One prover has a proof, but two are required.
   Undecided,      ///< The engines gave up, or ran out of time.
   Suspected,      ///< A prover has a counterexample that no execution confirms.
   CandidateBug,   ///< A public function needs an inadmissible precondition.
@@ -66,6 +67,9 @@ enum class UnknownReason {
 
 /// The note that goes with UnknownReason::NotChecked at a deadline.
 constexpr char NotCheckedInTime[] = "not checked: the time limit was reached";
+
+/// The name of the plugin's analyses as a prover.
+constexpr char StaticAnalysis[] = "static analysis";
 
 /// A field of a result, as all reports show it.
 struct ResultDetail {
@@ -89,6 +93,9 @@ struct PropertyResult {
   // A proof.
   std::vector<std::string> Assumes; ///< Such as `for inputs of up to 1 GiB`.
   std::vector<Precondition> Preconditions;
+  /// An independent prover that agrees, or empty. Unset with
+  /// `--cross-check=no`.
+  std::optional<std::string> SecondProver;
 
   // A violation.
   Counterexample Alarm;
@@ -103,13 +110,21 @@ struct PropertyResult {
   std::string NextStep; ///< What is most likely to decide the property.
 
   TRANSVER_FIELDS(Property, S, Notes, Engine, Seconds, Sites, Tested, Page,
-                  Assumes, Preconditions, Alarm, Confirmed, Reproducer, Test,
-                  MoreViolations, Reason, NextStep)
+                  Assumes, Preconditions, SecondProver, Alarm, Confirmed,
+                  Reproducer, Test, MoreViolations, Reason, NextStep)
 
   /// Returns the nonempty fields that need no layout of their own.
   std::vector<ResultDetail> details() const;
   /// Returns the violation or the main obstacle; nothing for a proof.
   Remark summary() const;
+  /// Returns `by X, confirmed by Y` or `by X only`; just `by X` if SecondProver
+  /// is unset.
+  std::string provers() const;
+  /// Returns the one of Notes that says who found the proof.
+  std::string proofNote() const;
+  /// Sets SecondProver, and updates that note. If \p IsRequired and \p Name is
+  /// empty, the result becomes unknown.
+  void setSecondProver(const std::string &Name, bool IsRequired);
   std::vector<std::string> noteTexts() const;
   Status statusOf(const CheckSite &Site) const;
   size_t countUnprovedChecks() const;

@@ -65,8 +65,10 @@ struct Strategy {
   /// each with its text or file.
   std::vector<std::pair<std::string, std::string>> Hints;
   bool CrossChecks = true;
+  bool RequiresConfirmation = false; ///< A proof needs a second prover.
   WorkLimits Work;
-  TRANSVER_FIELDS(Engines, EngineCommands, Hints, CrossChecks, Work)
+  TRANSVER_FIELDS(Engines, EngineCommands, Hints, CrossChecks,
+                  RequiresConfirmation, Work)
 
   bool namesEngines() const {
     return !Engines.empty() || !EngineCommands.empty();

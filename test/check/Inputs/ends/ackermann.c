@@ -1,7 +1,7 @@
 extern int __VERIFIER_nondet_int(void);
 int ackermann(int m, int n) {
   if (m == 0) return n + 1;
-  if (n == 0) return ackermann(m - 1, 1);
+  if (n <= 0) return ackermann(m - 1, 1); // `n + 1` may overflow.
   return ackermann(m - 1, ackermann(m, n - 1));
 }
 int main(void) {

@@ -249,6 +249,13 @@ LinearExpr compute(Path &Exec, BinaryOperatorKind Op, const LinearExpr &A,
     return Exact;
   if (All.Lo < 0)
     Exec.reportAlarm(MayOverflow, "signed arithmetic may overflow");
+  // A compiler may remove the test by which a loop would notice the
+  // wrap-around.
+  if (All.Lo < 0 && Op != BO_Shl && Exec.Ctx.Opts.CheckTermination &&
+      !Exec.Ctx.AST.getLangOpts().isSignedOverflowDefined())
+    return Exec.decideAtMost(All.Lo, Exact) && Exec.decideAtMost(Exact, All.Hi)
+               ? Exact
+               : Exec.fresh(All);
   return wrap(Exec, Exact, All);
 }
 
