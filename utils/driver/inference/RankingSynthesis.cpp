@@ -43,8 +43,12 @@ struct Candidates {
         Conditions.insert(Conditions.end(), {P.now(I), negation(P.now(I))});
       else if (P.Terms[I].Is == Role::Variable || P.Terms[I].Is == Role::Offset)
         Variables.push_back(P.now(I));
+    const size_t Others = All.size();
     for (const Formula &V : Variables)
       add(V), add(Formula() - V);
+    // The distance of two sides that both wrap around would jump.
+    if (testsOnlyEquations(P) && P.find(Role::Measure) < 0)
+      std::rotate(All.begin(), All.begin() + Others, All.end());
   }
 
   void addPairs() {
@@ -161,6 +165,15 @@ std::optional<Ranking> greedily(ArrayRef<Measure> From,
 }
 
 } // namespace
+
+bool testsOnlyEquations(const CutPoint &P) {
+  const auto Own = make_filter_range(
+      P.Comparisons, [](const Comparison &C) { return C.IsOwn; });
+  return !Own.empty() && all_of(Own, [&](const Comparison &C) {
+    return (C.Op == Op::Equal || C.Op == Op::Unequal) &&
+           P.Terms[C.Left].Changes && P.Terms[C.Right].Changes;
+  });
+}
 
 std::optional<Ranking> findRanking(const CutPoint &P, ArrayRef<Sample> Seen,
                                    Effort Most) {

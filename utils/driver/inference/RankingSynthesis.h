@@ -27,6 +27,9 @@ enum class Effort { Plain, Pairs, All };
 std::optional<std::vector<Measure>>
 findRanking(const CutPoint &P, llvm::ArrayRef<Sample> Iterations, Effort Most);
 
+/// Returns true if the loop \p P only tests changing values for equality.
+bool testsOnlyEquations(const CutPoint &P);
+
 } // namespace transver
 
 #endif

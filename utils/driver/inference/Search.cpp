@@ -18,9 +18,14 @@ Search::Search(SketchOracle &Oracle)
       AttemptsLeft(maxAttempts(Oracle.K)) {
   With.Links.flip();
   With.TracesIterations = false;
-  if (Oracle.S.T.Property.OverflowMayDiverge &&
-      Oracle.S.T.Property.ChecksTermination)
-    With.Overflows = Overflow::Havocs;
+  const Task &T = Oracle.S.T;
+  if (T.Property.OverflowMayDiverge && T.Property.ChecksTermination) {
+    // Wrap-around preserves an equation. Bounds on its sides, which would
+    // exclude an overflow, are often nonlinear.
+    AssumesWrapping = !T.Options.IsStrict && !Oracle.K.Places.empty() &&
+                      all_of(Oracle.K.Places, testsOnlyEquations);
+    With.Overflows = AssumesWrapping ? Overflow::Wraps : Overflow::Havocs;
+  }
   for (size_t I = 0; I < With.Guesses.size(); ++I) {
     const CutPoint &P = Oracle.K.Places[I];
     Places.push_back({P, With.Guesses[I] = firstGuess(Oracle.K, P),
@@ -243,8 +248,13 @@ bool Search::run(double Spare) {
 }
 
 Answer Search::answer() const {
-  if (IsProved)
-    return argumentOf(Oracle.K, With);
+  if (IsProved) {
+    Answer A = argumentOf(Oracle.K, With);
+    if (AssumesWrapping)
+      A.Notes.push_back(
+          "assumed: a signed overflow, if there is one, wraps around");
+    return A;
+  }
   if (EndsWithoutOverflow)
     return Answer::unknown("terminates unless a signed operation overflows, "
                            "which is not excluded; try --property no-overflow");

@@ -73,7 +73,8 @@ private:
   std::deque<Place> Places;
   bool HasRun = false, EndsWithoutOverflow = false, HasConditions = false,
        IsOver = false, IsProved = false;
-  bool HasAnswered = true; ///< CBMC answered the last query.
+  bool AssumesWrapping = false; ///< Although signed overflow is undefined.
+  bool HasAnswered = true;      ///< CBMC answered the last query.
   /// The last counterexamples changed a guessed invariant or ranking function.
   bool HasLearnt = false;
   /// The number of queries that returned counterexamples.

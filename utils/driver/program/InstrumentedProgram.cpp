@@ -61,6 +61,7 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   T.Flags = Source.OutputFlags;
   T.RuntimeDir = runtimeDirectory();
   T.Options.MallocMayFail = MallocMayFail;
+  T.Options.IsStrict = Source.IsStrict;
   T.Options.InputSize = Source.InputSize;
   T.Options.CorpusDirs = Source.CorpusDirs;
   if (!Source.HasEntry && !is_contained(Source.Files, "-"))

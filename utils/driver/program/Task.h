@@ -63,6 +63,7 @@ struct FuzzingRound {
 /// driver command.
 struct EngineOptions {
   bool MallocMayFail = false;
+  bool IsStrict = false; ///< A proof may not rest on assumptions.
   /// The maximum size in bytes of the standard input and of each file.
   uint64_t InputSize = 1 << 30;
   /// Another engine continues with this one's partial result (Session::Done).
