@@ -157,9 +157,9 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure,
               {S.file("program.o"),
                T.RuntimeDir + (T.Facts.HasThreads ? "/explore/threads.c"
                                                   : "/explore/explore.c"),
-               "-Wl,--wrap=main,--wrap=free,--wrap=realloc,--wrap=getline,--"
-               "wrap=getdelim",
-               "-lm", "-o", S.file("program")});
+               "-Wl,--wrap=main,--wrap=free,--wrap=realloc",
+               "-Wl,--wrap=getline,--wrap=getdelim", "-lm", "-o",
+               S.file("program")});
   for (const std::string &Flag : harnessFlags(T))
     Link.push_back(Flag);
   // Prevent the reuse of freed memory, except when checking termination: states
