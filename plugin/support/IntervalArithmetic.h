@@ -21,6 +21,7 @@
 
 #include "clang/AST/OperationKinds.h"
 #include "llvm/ADT/APInt.h"
+#include "llvm/ADT/ArrayRef.h"
 #include <cassert>
 #include <optional>
 

@@ -17,10 +17,14 @@ namespace transver {
 /// Returns true if \p Text has no prefix, only ASCII, and only the common
 /// escapes.
 static bool isPlainLiteral(StringRef Text) {
-  for (size_t I = 0; I + 2 < Text.size(); ++I)
-    if (Text[I] == '\\' && !StringRef("nrt\\'\"").contains(Text[++I]) &&
-        (Text[I] != '0' || isDigit(Text[I + 1])))
+  for (size_t I = 0; I + 2 < Text.size(); ++I) {
+    if (Text[I] != '\\')
+      continue;
+    const char Escaped = Text[++I];
+    if (!StringRef("nrt\\'\"").contains(Escaped) &&
+        (Escaped != '0' || isDigit(Text[I + 1])))
       return false;
+  }
   return !isLetter(Text.front()) && llvm::isASCII(Text) && !Text.contains("??");
 }
 

@@ -8,6 +8,7 @@
 #include "support/Types.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/StaticProof.h"
+#include "weave/ghost/Blocks.h"
 
 using namespace clang;
 

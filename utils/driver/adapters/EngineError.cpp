@@ -77,7 +77,7 @@ std::string firstError(StringRef Log) {
 }
 
 std::string cannotBeLinked(StringRef Log) {
-  const std::string Text = "the program cannot be linked";
+  std::string Text = "the program cannot be linked";
   // `ld: x.o: in function ...: x.c:(.text+0x1): undefined reference to `f'`
   for (StringRef Pattern :
        {"undefined reference to", "undefined symbol", "multiple definition of",

@@ -43,7 +43,7 @@ Error SketchEngine::prepare(const Preparation &In, Task &T) const {
   if (!P.Proofs.Refusal.empty())
     Own.PluginArgs.push_back("validity=queried");
   T.Prepared.Transform = [&Source = In.Source,
-                          Own](std::vector<std::string> Options,
+                          Own](const std::vector<std::string> &Options,
                                StringRef Output) {
     return transformAgain(Source, withOptions(Own, Options), {}, Output);
   };

@@ -43,7 +43,7 @@ Code expandIF_PROVED(Firing &F, const CExpr &Call) {
 }
 
 Code expandINITIALIZED(Firing &F, const CExpr &Call) {
-  const Code Flag = expandASSIGNED(F, Call);
+  Code Flag = expandASSIGNED(F, Call);
   if (!F.Unit.Inferred->IsMemoryInitialized)
     return Flag;
   F.Unit.Shared.line(c::statements(
