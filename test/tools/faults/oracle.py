@@ -100,10 +100,13 @@ class Oracle:
             observations.append(seen)
         return observations
 
-    def hangs(self, text, flags, pair, folder, seconds=1.5):
-        """Returns true if the hang monitor reports an infinite loop. A slow machine only makes it miss some."""
-        if "-m32" in flags:
-            return False
+    def hangs(self, texts, pairs, flags, folder):
+        """Tells for each program whether the hang monitor reports an infinite loop on its pair. A slow machine misses some."""
+        if "-m32" in flags or not texts:
+            return [False] * len(texts)
         compiler = [self.tools.transver.with_name("transver-cc"), "--property", "termination"]
-        done = provers.run_sandboxed(self.build(compiler, [expand(text)], flags, folder, 0), seconds, arguments=pair)
-        return bool(done and "ERROR: TransVer: infinite" in done.err)
+        program = self.build(compiler, [expand(text) for text in texts], flags, folder, 0)
+        done = provers.run_sandboxed(program, 300, arguments=itertools.chain(*pairs))
+        if done is None:
+            raise harness.Skip("does not run")
+        return ["ERROR: TransVer: infinite" in log for log in done.err.split("\n@end ")[:len(texts)]]

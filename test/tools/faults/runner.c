@@ -3,19 +3,23 @@
  * usage: runner A B [A B]...
  *
  * Each entry of runner_programs gets a process, in which it runs on one pair after the other until a sanitizer stops
- * it. Executions are limited by their number of basic blocks, so that no result depends on the machine's speed. */
+ * it. Executions are limited by their number of basic blocks, so that no result depends on the machine's speed.
+ *
+ * If runner_max_blocks is 0, the programs have the hang monitor instead. Each then runs on its own pair, for a short time. */
 #include <setjmp.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 extern void (*const runner_programs[])(long long, long long);
 extern const long runner_max_blocks;
 size_t __sanitizer_get_current_allocated_bytes(void) __attribute__((weak));
 
-enum { max_probes = 4096, max_unfinished = 8 };
+enum { max_probes = 512, max_unfinished = 8 };
 /* Inputs are identified by their index in argv; 0 means none. */
 static struct progress {
   int input, first_unfinished, first_leak;
@@ -85,18 +89,34 @@ static void run(void (*program)(long long, long long), char **argv) {
   _exit(0);
 }
 
+/* The monitor examines a loop after 0.2 s. It would take a timer in the child for a way out of the loop. */
+static int wait_briefly(pid_t child) {
+  int status;
+  clockid_t clock;
+  struct timespec used;
+  for (; !waitpid(child, &status, WNOHANG); usleep(2000))
+    if (!clock_getcpuclockid(child, &clock) && !clock_gettime(clock, &used) && (used.tv_sec || used.tv_nsec > 300000000))
+      kill(child, SIGKILL);
+  return status;
+}
+
 int main(int argc, char **argv) {
   for (int index = 0; runner_programs[index]; ++index) {
     progress = mmap(0, sizeof *progress, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    if (fork() == 0)
-      run(runner_programs[index], argv);
+    const pid_t child = fork();
+    if (!child)
+      run(runner_programs[index], runner_max_blocks ? argv : (char *[]){0, argv[2 * index + 1], argv[2 * index + 2], 0});
     int status;
-    wait(&status);
+    if (runner_max_blocks)
+      wait(&status);
+    else
+      status = wait_briefly(child);
     for (int i = 0; i < max_probes; ++i)
       if (progress->least[i].input)
         fprintf(stderr, "\n@probe %d %lld %d %lld %d\n", i, progress->least[i].value, progress->least[i].input,
                 progress->greatest[i].value, progress->greatest[i].input);
     fprintf(stderr, "\n@end %d %d %d\n", status ? progress->input : 0, progress->first_unfinished, progress->first_leak);
+    munmap(progress, sizeof *progress);
   }
   _exit(0);
 }

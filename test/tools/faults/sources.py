@@ -47,37 +47,49 @@ def planted(text, extremes, count, draw):
             yield plant(text, probe, value + step), plant(text, probe, value), "unreach-call", failing
 
 
-def from_template(template, judge, allowed, draw, folder):
-    """Walks from a random variant to one that runs cleanly, and pairs that with its faulty neighbors."""
-    sanitizer, may_hang = template.keys.get("sanitizer", "address"), "hangs" in template.keys
-    flags = choose_flags(draw, allowed - ({"-m32"} if sanitizer != "address" or may_hang else set()))
-    variant = template.choose(draw)
-    for _ in range(5):
-        neighbors = template.neighbors(variant, draw)
-        variants = [variant] + draw.sample(neighbors, min(24, len(neighbors)))
-        texts = [template.render(each) for each in variants]
-        try:
-            program = judge.sanitize(texts, flags, sanitizer, folder, max_blocks=200_000 if may_hang else 5_000)
-        except harness.Skip as why:
-            raise harness.Fail(f"a template {why}")
-        seen = judge.observe(program, oracle.PAIRS[:5] if sanitizer == "thread" else oracle.PAIRS, sanitizer == "address")
-        rank = lambda each: (bool(each.violated), bool(may_hang and each.unfinished and max(map(abs, each.unfinished)) < 1000))
-        best = min(range(len(seen)), key=lambda index: rank(seen[index]))
-        if best == 0 and not any(rank(seen[0])):
+def explore(template, judge, flags, draw, folder):
+    """Executes random variants, and then the neighbors of some that run cleanly. Returns {variant: Observation}."""
+    inputs = [(0, 0), (0, 1), (1, 0), (1, 1)] if template.sanitizer == "thread" else oracle.PAIRS
+    if template.may_hang:
+        inputs = [pair for pair in inputs if -1 <= pair[1] <= 3]
+    seen, variants = {}, [template.choose(draw) for _ in range(16)]
+    for _ in range(2):
+        variants = [each for each in dict.fromkeys(variants) if each not in seen]
+        if not variants:
             break
-        variant = variants[best] if best else template.choose(draw)
-    else:
-        raise harness.Skip("no variant runs cleanly")
-    found = [(texts[0], text, each.violated, each.failing) for text, each in zip(texts, seen) if each.violated not in UNUSABLE]
-    for text, each in [(text, each) for text, each in zip(texts, seen) if not each.violated][:3]:
-        found += planted(text, each.extremes, 2, draw)
-    if may_hang:
+        try:
+            program = judge.sanitize([template.render(each) for each in variants], flags, template.sanitizer, folder,
+                                     max_blocks=20_000 if template.may_hang else 5_000)
+        except harness.Skip as why:
+            raise harness.Fail(f"the template {template.name} {why}")
+        seen.update(zip(variants, judge.observe(program, inputs, finds_leaks=template.sanitizer == "address")))
+        best = sorted(seen, key=lambda each: (bool(seen[each].violated), template.may_hang and bool(seen[each].unfinished)))
+        neighbors = [template.neighbors(each, draw) for each in best[:6]]
+        variants = [each for group in neighbors for each in draw.sample(group, min(20, len(group)))][:64]
+    return seen
+
+
+def from_template(template, judge, allowed, draw, folder):
+    """Pairs variants that run cleanly with their faulty neighbors, and with planted errors."""
+    template = template.derive(draw)
+    flags = choose_flags(draw, allowed - ({"-m32"} if template.sanitizer != "address" or template.may_hang else set()))
+    seen = explore(template, judge, flags, draw, folder)
+    texts = {each: template.render(each) for each in seen}
+    # A leak does not end an execution.
+    clean = [each for each in seen if seen[each].violated in (None, "valid-memtrack")]
+    edges = [(good, bad) for good in clean for bad in seen if sum(x != y for x, y in zip(good, bad)) == 1]
+    found = [(texts[good], texts[bad], seen[bad].violated, seen[bad].failing) for good, bad in edges
+             if seen[bad].violated not in (*UNUSABLE, seen[good].violated)]
+    for each in clean:
+        found += planted(texts[each], seen[each].extremes, 2, draw)
+    if template.may_hang:
         # Without a sanitizer, an execution continues after an overflow.
-        suspects = [(text, each.failing if each.violated == "no-overflow" else each.unfinished) for text, each in zip(texts, seen)]
-        suspects = [each for each in suspects if each[1] and each[1] != suspects[0][1]]
-        found += [(texts[0], text, "termination", pair) for text, pair in suspects[:6] if judge.hangs(text, flags, pair, folder)]
-    provers = template.keys["provers"].split(",") if "provers" in template.keys else SEQUENTIAL
-    return [Pair(*each, flags, tuple(provers), sanitizer) for each in found]
+        suspect = {each: run.failing if run.violated == "no-overflow" else run.unfinished for each, run in seen.items()}
+        edges = [(good, bad) for good, bad in edges if suspect[bad] not in (None, suspect[good])]
+        asked = list(dict.fromkeys(bad for _, bad in edges))[:12]
+        hangs = dict(zip(asked, judge.hangs([texts[each] for each in asked], [suspect[each] for each in asked], flags, folder)))
+        found += [(texts[good], texts[bad], "termination", suspect[bad]) for good, bad in edges if hangs.get(bad)]
+    return [Pair(*each, flags, template.provers or tuple(SEQUENTIAL), template.sanitizer) for each in found]
 
 
 def from_program(text, flags, judge, draw, folder, tries=6):
@@ -98,7 +110,7 @@ def from_program(text, flags, judge, draw, folder, tries=6):
     for mutant in itertools.islice(mutation.mutants(text, draw), tries):
         try:
             for run, original in zip(observe(mutant), runs):
-                if run.unfinished and not original.unfinished and judge.hangs(mutant, flags, run.unfinished, folder):
+                if run.unfinished and not original.unfinished and judge.hangs([mutant], [run.unfinished], flags, folder)[0]:
                     run.violated, run.failing = "termination", run.unfinished
                 if run.violated not in UNUSABLE:
                     found.append((text, mutant, run.violated, run.failing))

@@ -5,14 +5,16 @@ Each file in grammar/ holds templates, which start with `//--- NAME [KEY=VALUE].
 
     {{x $ y $ z}}   a hole with three alternatives
     {{type}}        a hole with the alternatives of an entry of DOMAINS
+    <<name>>        a random line of the rule that starts with `//--- <<name>>`; its first line must end the recursion
     PROBE(e)        a place where an error may be planted that depends on the integer e
     PAUSE(c)        delays this thread in an execution if c holds; provers do not see it
 
-A variant chooses an alternative for each hole. Templates do not say which variants are faulty: executions decide that.
+Each seed expands the rules once. A variant then chooses an alternative for each hole. Templates do not say which variants
+are faulty: executions decide that.
 The keys are `sanitizer` (default: address), `provers` (default: those for sequential programs) and `hangs=yes`.
 """
 
-import dataclasses
+import copy
 import pathlib
 import re
 
@@ -35,15 +37,23 @@ HEADERS = {"stddef.h": "size_t|offsetof", "stdlib.h": r"alloc\(|free\(|qsort|bse
            "string.h": r"\b(str(?!uct)|mem)[a-z]+", "pthread.h": "pthread_", "stdarg.h": "va_list"}
 
 
-@dataclasses.dataclass
 class Template:
-    name: str
-    keys: dict
-    text: str
+    def __init__(self, name, keys, text, rules):
+        self.name, self.text, self.rules, self.holes = name, text, rules, []
+        self.sanitizer, self.may_hang = keys.get("sanitizer", "address"), "hangs" in keys
+        self.provers = tuple(keys["provers"].split(",")) if "provers" in keys else None
 
-    def __post_init__(self):
-        self.holes = [DOMAINS.get(hole) or [each.strip() for each in hole.split("$")] for hole in HOLE.findall(self.text)]
-        assert all(len(hole) > 1 for hole in self.holes), f"{self.name} names an unknown domain"
+    def derive(self, draw):
+        """Returns a copy in which the rules are expanded. Only this has variants."""
+        def expand(text, depth):
+            choose = lambda lines: draw.choice(lines) if depth < 4 else lines[0]
+            return re.sub(r"<<[a-z-]+>>", lambda name: expand(choose(self.rules[name[0]]), depth + 1), text)
+
+        result = copy.copy(self)
+        result.text = expand(self.text, 0)
+        result.holes = [DOMAINS.get(hole) or [each.strip() for each in hole.split("$")] for hole in HOLE.findall(result.text)]
+        assert all(len(hole) > 1 for hole in result.holes), f"{self.name} names an unknown domain"
+        return result
 
     def choose(self, draw):
         return tuple(draw.randrange(len(hole)) for hole in self.holes)
@@ -61,10 +71,13 @@ class Template:
 
 
 def load():
-    found = []
+    found, rules = [], {}
     for path in sorted(pathlib.Path(__file__).with_name("grammar").glob("*.txt")):
         for part in path.read_text(encoding="utf-8").split("//--- ")[1:]:
             heading, text = part.split("\n", 1)
             name, *keys = heading.split()
-            found.append(Template(f"{path.stem}/{name}", dict(key.split("=") for key in keys), text))
+            if name.startswith("<<"):
+                rules[name] = text.splitlines()
+            else:
+                found.append(Template(f"{path.stem}/{name}", dict(key.split("=") for key in keys), text, rules))
     return found
