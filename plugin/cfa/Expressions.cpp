@@ -442,7 +442,7 @@ void ExpressionEdges::sizeOf(const UnaryExprOrTypeTraitExpr *E) {
   if (E->isArgumentType())
     bounds(E->getArgumentType());
   else
-    value(E->getArgumentExpr());
+    place(E->getArgumentExpr(), /*IsOperand=*/false);
 }
 
 /// Evaluates the array bounds written in T, outermost first. Those of a typedef

@@ -230,8 +230,19 @@ LoopFinder::Region LoopFinder::chooseHeads(const Region &Component) {
       if (hasBackEdge(Loop, Tag))
         Outermost = Loop;
     }
-    if (Outermost != LoopForest::NoLoop)
-      return {Forest.Loops[Outermost].Head};
+    if (Outermost == LoopForest::NoLoop)
+      continue;
+    // The head of a loop statement must not also stand for a cycle around it,
+    // to which its ranking function does not apply.
+    if (Entry == Forest.Loops[Outermost].Head)
+      for (LocationId L : Component) {
+        unsigned Loop = G.Locations[L].Label ? Forest.Innermost[L] : Outermost;
+        while (Loop != Outermost && Loop != LoopForest::NoLoop)
+          Loop = Forest.Loops[Loop].Parent;
+        if (Loop != Outermost)
+          return {L};
+      }
+    return {Forest.Loops[Outermost].Head};
   }
 
   if (Dispatch != NoLocation && TagOf[Dispatch] == Tag) {

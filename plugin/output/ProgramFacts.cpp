@@ -8,8 +8,10 @@
 #include "support/ModelCode.h"
 #include "support/Reached.h"
 #include "support/ast/Children.h"
+#include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/ASTContext.h"
+#include "clang/Basic/TargetInfo.h"
 #include "llvm/ADT/StringSet.h"
 
 using namespace clang;
@@ -125,6 +127,8 @@ public:
   bool VisitFunctionDecl(FunctionDecl *F) override {
     if (F->doesThisDeclarationHaveABody() && !isModelCode(*F)) {
       IsInMain = F->isMain() || identifierOf(*F) == RenamedMain;
+      if (F->getBuiltinID() && !F->isInlined())
+        appendUnique(Facts.ModelAssumptions, "no-builtins");
       // These hide indeterminate values from MemorySanitizer.
       if (F->hasAttr<NoSanitizeAttr>() ||
           F->hasAttr<DisableSanitizerInstrumentationAttr>())
@@ -147,20 +151,28 @@ public:
       Facts.UsesVaArg = true;
     if (E->isGLValue() && isVolatile(E->getType()) && isInProgram(*E))
       Facts.HasVolatile = true;
+    if (isa<clang::BinaryOperator>(E) && E->getType()->isFloatingType() &&
+        mayRoundOtherwise() && isInProgram(*E))
+      appendUnique(Facts.ModelAssumptions, "plain-rounding");
+    if (E->isLValue() && E->getType()->isIntegerType() &&
+        findOverlaidPointer(E) && isInProgram(*E))
+      appendUnique(Facts.ModelAssumptions, "opaque-pointers");
     return true;
   }
 
   bool VisitCallExpr(CallExpr *Call) override {
     // A call is visited before the references in its arguments.
+    Callee = Call->getCallee()->IgnoreParenImpCasts();
     if (calls(*Call, "srand") && Call->getNumArgs() == 1)
       markSeeds(*Call->getArg(0));
-    for (const StringRef Name : {"srand", "srandom", "srand48"})
-      if (calls(*Call, Name) && Call->getNumArgs() == 1) {
-        ++Facts.Seedings;
-        Facts.MayRepeatSeed |=
-            Call->getArg(0)->isEvaluatable(Context) ||
-            (!IsInMain && !Call->getArg(0)->HasSideEffects(Context));
-      }
+    if (const FunctionDecl *F = Call->getDirectCallee();
+        F && !hasOwnBody(*F) && has(*F, Trait::SeedsRandom) &&
+        Call->getNumArgs() == 1) {
+      ++Facts.Seedings;
+      Facts.MayRepeatSeed |=
+          Call->getArg(0)->isEvaluatable(Context) ||
+          (!IsInMain && !Call->getArg(0)->HasSideEffects(Context));
+    }
     // The harnesses define this function with an int parameter.
     if (calls(*Call, "__VERIFIER_assume") && Call->getNumArgs() == 1)
       if (const QualType T = Call->getArg(0)->getType();
@@ -186,6 +198,15 @@ private:
   static bool isVolatile(QualType T) {
     const RecordDecl *Record = T->getAsRecordDecl();
     return T.isVolatileQualified() || (Record && Record->hasVolatileMember());
+  }
+
+  /// Returns true if the target or a flag lets Clang keep excess precision,
+  /// fuse operations or reorder them.
+  bool mayRoundOtherwise() const {
+    const TargetInfo &Target = Context.getTargetInfo();
+    return !Target.hasFeature("sse2") || Target.hasFeature("fma") ||
+           Context.getLangOpts().AllowFPReassoc ||
+           Context.getLangOpts().AllowRecip;
   }
 
   /// Whether \p E is outside the library models.
@@ -217,6 +238,8 @@ private:
       return appendUnique(Facts.ModelLimits, Name);
     if (Name == "__builtin_longjmp")
       Facts.Untestable = "__builtin_longjmp";
+    if (Name == "__VERIFIER_assume" && &Use != Callee)
+      Facts.Untestable = "an indirect assumption";
     Facts.CallsMain |= Name == "main";
     Facts.CallsRealLibrary |= compat::startsWith(Name, "__model_real_");
     Facts.ReportsPreconditions |= Name == "__transver_need";
@@ -251,6 +274,7 @@ private:
   reported::ProgramFacts &Facts;
   /// References to time() whose result only seeds the random number generator.
   llvm::DenseSet<const Expr *> Seeds;
+  const Expr *Callee = nullptr; ///< Of the latest call.
   bool IsInMain = false;
 };
 

@@ -77,7 +77,17 @@ constexpr ModelAssumption ModelAssumptions[] = {
     {"__model_peers_respond", "responsive-peers",
      "for network peers that eventually respond", false},
     {"__model_ignores_no_signal", "default-signals",
-     "for a program that is started with no signal ignored or blocked", false}};
+     "for a program that is started with no signal ignored or blocked", false},
+    // The plugin makes these without an enumerator (output/ProgramFacts.cpp).
+    {"", "plain-rounding",
+     "for floating-point operations that are each rounded to their type",
+     false},
+    {"", "no-builtins",
+     "for a build that calls the program's own library functions "
+     "(-fno-builtin)",
+     false},
+    {"", "opaque-pointers",
+     "for executions that read no pointer in a union as a number", false}};
 
 } // namespace transver
 

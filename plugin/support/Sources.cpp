@@ -6,6 +6,7 @@
 #include "support/ModelCode.h"
 #include "support/Reached.h"
 #include "support/ast/Children.h"
+#include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/Support/Path.h"
@@ -27,6 +28,9 @@ public:
         Text && Text->contains("/dev"))
       NamesDevice |= !isOneOf(
           *Text, {"/dev/null", "/dev/stdin", "/dev/stdout", "/dev/stderr"});
+    if (const Expr *Target = targetOf(S) ? targetOf(S) : addressedBy(*S))
+      if (const VarDecl *V = namedVariable(Target))
+        Redirects |= isOneOf(V->getName(), {"stdout", "stderr"});
     return true;
   }
   bool VisitCallExpr(CallExpr *Call) override {
@@ -43,12 +47,14 @@ public:
   }
 
   Sources found() const {
-    if (HasPipe || (NamesDevice && !Read.empty()))
+    // A stream reads whichever file gets the number of its descriptor.
+    if (HasPipe || (Closes && Opens && ReadsStream) ||
+        (NamesDevice && !Read.empty()))
       return Sources::Endless;
     for (const std::string &From : Read)
       for (const std::string &To : Written)
         if (Renames || From.empty() || To.empty() || From == To)
-          return Sources::OwnFiles;
+          return Redirects ? Sources::Endless : Sources::OwnFiles;
     return Sources::Input;
   }
 
@@ -124,6 +130,12 @@ private:
       HasPipe |= !Mode.contains('w');
       open(nullptr, false, true);
     }
+    Redirects |= isOneOf(Name, {"freopen", "dup", "dup2", "dup3"});
+    Closes |= Name == "close";
+    Opens |= isOneOf(Name, {"open", "openat"});
+    ReadsStream |= (has(*F, Trait::ConsumesInputUnlessEOF) ||
+                    has(*F, Trait::ConsumesInputIfPositive)) &&
+                   !(Argument(0) && Argument(0)->getType()->isIntegerType());
     HasPipe |= isOneOf(Name, {"pipe", "pipe2", "socketpair", "mkfifo",
                               "mkfifoat", "openpty", "forkpty"});
     Renames |= isOneOf(Name, {"rename", "renameat", "renameat2", "link",
@@ -134,6 +146,8 @@ private:
   llvm::DenseSet<const Expr *> Callees;
   std::vector<std::string> Read, Written; ///< keys from fileOf()
   bool HasPipe = false, NamesDevice = false, Renames = false;
+  bool Redirects = false; ///< Standard output may be another file.
+  bool Closes = false, Opens = false, ReadsStream = false;
 };
 
 /// Returns true if executing \p S may both read and write files. A call
@@ -171,6 +185,12 @@ bool readsAndWrites(const Stmt &S) {
   return Reads && Writes;
 }
 
+bool mayRecurse(const FunctionDecl &F) {
+  return llvm::any_of(reachedFrom(F), [&](const Decl *Callee) {
+    return namedIn(*Callee).count(&F);
+  });
+}
+
 /// Returns true if a loop or a recursion may extend a file while it reads it.
 bool mayFeedItself(ASTContext &Unit) {
   for (const Decl *D : Unit.getTranslationUnitDecl()->decls()) {
@@ -184,10 +204,7 @@ bool mayFeedItself(ASTContext &Unit) {
           Feeds || (isa<WhileStmt, DoStmt, ForStmt>(S) && readsAndWrites(*S));
     });
     if (Feeds ||
-        (readsAndWrites(*F->getBody()) &&
-         (HasCycle || llvm::any_of(reachedFrom(*F), [&](const Decl *Callee) {
-            return namedIn(*Callee).count(F);
-          }))))
+        (readsAndWrites(*F->getBody()) && (HasCycle || mayRecurse(*F))))
       return true;
   }
   return false;
@@ -274,11 +291,22 @@ bool mayRepeatInput(ASTContext &Unit) {
           Cycles.insert(isa<LabelStmt>(S) ? F->getBody() : S);
       });
   std::vector<const CallExpr *> Repeated;
-  for (const Stmt *Cycle : Cycles)
+  const auto AddCalls = [&](const Stmt *Cycle) {
     forEachIn(Cycle, [&](const Stmt *S) {
       if (const auto *Call = dyn_cast<CallExpr>(S))
         Repeated.push_back(Call);
     });
+  };
+  llvm::for_each(Cycles, AddCalls);
+  if (mayOpenFile(Repeated))
+    return true;
+  Repeated.clear();
+  if (namesAny(Unit, Trait::TakesFileName))
+    for (const Decl *D : Unit.getTranslationUnitDecl()->decls())
+      if (const auto *F = dyn_cast<FunctionDecl>(D);
+          F && F->doesThisDeclarationHaveABody() && !isModelCode(*F) &&
+          mayRecurse(*F))
+        AddCalls(F->getBody());
   return mayOpenFile(Repeated);
 }
 

@@ -586,6 +586,9 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     Inferred.emplace(CFAs);
   else
     disableProvedAutomata(CFAs, Opts, Known, Woven, Idle);
+  for (WovenAutomaton &W : Woven)
+    if (Inferred && Inferred->hasNothingFor(*W.A))
+      W.A = Idle.emplace_back(cloneWithoutTransitions(*W.A)).get();
   requestEdgeKinds(CFAs, Opts, Woven);
   std::vector<Observation> Observations;
   std::vector<std::string> NameOf;

@@ -3,6 +3,7 @@
 #include "analysis/effects/AddressDependence.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Types.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/ASTContext.h"
@@ -71,8 +72,13 @@ public:
       for (const auto &[Holder, Value] : Flows)
         if (!Tainted.count(storageOf(Holder)) && isAddress(Value))
           Grows = Tainted.insert(storageOf(Holder)).second;
-    if (Masked || !HasSource)
+    if (Masked)
       return Masked;
+    for (const Expr *E : Inspected)
+      if (isThreadId(E))
+        return E;
+    if (!HasSource)
+      return nullptr;
     const auto Found =
         llvm::find_if(Inspected, [&](const Expr *E) { return isAddress(E); });
     if (Found != Inspected.end())
@@ -101,6 +107,12 @@ public:
       Inspected.push_back(Switch->getCond());
     if (const Expr *Object = addressedBy(*S))
       Aliased.insert(addressHolder(Object));
+    if (const auto *E = dyn_cast<MemberExpr>(S);
+        E && E->getType()->isPointerType())
+      if (const VarDecl *V = variableOf(E); V && V->getType()->isUnionType()) {
+        PointerUnions.insert(V->getCanonicalDecl());
+        HasSource = true;
+      }
     const auto *Name = dyn_cast<DeclRefExpr>(S);
     if (const auto *F = Name && Name != Callee
                             ? dyn_cast<FunctionDecl>(Name->getDecl())
@@ -129,6 +141,8 @@ public:
   }
   bool VisitCallExpr(CallExpr *Call) override {
     Callee = Call->getCallee()->IgnoreParenImpCasts();
+    if (!Masked && serializesPointer(*Call))
+      Masked = Call;
     if (!Call->getDirectCallee())
       for (const Expr *Argument : Call->arguments())
         flow(nullptr, Argument);
@@ -152,6 +166,10 @@ public:
         E->getType()->getPointeeType()->isCharType())
       PointerAsBytes = E;
     if (Kind == CK_IntegralToFloating ||
+        (Kind == CK_LValueToRValue && findOverlaidPointer(E->getSubExpr()) &&
+         E->getType()->isIntegerType() &&
+         Context.getTypeSize(E->getType()) <
+             Context.getTypeSize(Context.VoidPtrTy)) ||
         ((Kind == CK_IntegralCast || Kind == CK_PointerToIntegral) &&
          Context.getTypeSize(E->getType()) <
              Context.getTypeSize(Context.VoidPtrTy)))
@@ -197,6 +215,38 @@ private:
              return F->getType()->isPointerType();
            });
   }
+  /// Returns true if the library converts between a pointer and bytes or text
+  /// in \p Call.
+  bool serializesPointer(const CallExpr &Call) const {
+    const FunctionDecl *F = Call.getDirectCallee();
+    if (!F || hasOwnBody(*F))
+      return false;
+    const External Effect = externalOf(*F);
+    bool HasPointer = false, HasNumbers = false;
+    for (unsigned I = 0; I < Call.getNumArgs(); ++I) {
+      const QualType T = Call.getArg(I)->IgnoreParenCasts()->getType();
+      if (!T->isPointerType() && !T->isArrayType())
+        continue;
+      const Type *To = T->getPointeeOrArrayElementType();
+      if (I >= F->getNumParams())
+        HasPointer |= has(*F, Trait::Scans) && To->isVoidPointerType();
+      else if (Call.getArg(I)->getType()->isVoidPointerType())
+        HasPointer |= To->isPointerType();
+      // Generic containers keep pointers in arrays of char.
+      HasNumbers |= To->isArithmeticType() && !To->isCharType();
+    }
+    return HasPointer &&
+           (Effect == External::Fills
+                ? HasNumbers
+                : has(*F, Trait::Scans) || (Effect == External::Stateful &&
+                                            has(*F, Trait::NoCapture) &&
+                                            !has(*F, Trait::WritesBytes)));
+  }
+  /// In glibc, a pthread_t is an address.
+  static bool isThreadId(const Expr *E) {
+    const auto *Alias = E->IgnoreParenCasts()->getType()->getAs<TypedefType>();
+    return Alias && Alias->getDecl()->getName() == "pthread_t";
+  }
   static bool isTypedAddress(const Expr *E) {
     const QualType T = E->IgnoreParenCasts()->getType();
     return T->isArrayType() || (T->isPointerType() && !T->isVoidPointerType());
@@ -238,6 +288,11 @@ private:
     if (const auto *Choice = dyn_cast<ConditionalOperator>(E))
       return isAddress(Choice->getTrueExpr()) ||
              isAddress(Choice->getFalseExpr());
+    // A union that is not a member has no tag, and so serves for conversion.
+    if (const VarDecl *V = E->isLValue() ? variableOf(E) : nullptr;
+        V && PointerUnions.count(V->getCanonicalDecl()) &&
+        findOverlaidPointer(E))
+      return true;
     if (E->isLValue() || isa<CallExpr>(E))
       return Tainted.count(storageOf(addressHolder(E))) &&
              Context.getTypeSize(E->getType()) >=
@@ -254,6 +309,8 @@ private:
   /// The operations whose value matters if both operands are addresses.
   std::vector<const BinaryOperator *> Paired;
   llvm::DenseSet<const Decl *> Tainted, Freed;
+  /// The union variables in which a pointer is accessed.
+  llvm::DenseSet<const Decl *> PointerUnions;
   /// The holders that are also reached indirectly, and those of type `void *`
   /// that are assigned the address of an object.
   llvm::DenseSet<const Decl *> Aliased, HoldsObject;

@@ -4,8 +4,7 @@
 // has at run time. That is harmless while addresses are only moved, offset and
 // tested for equality, but not in `(uintptr_t)p % 16` or `(unsigned)p`.
 // Nor does a verifier reuse an address, so one that is kept in an integer must
-// not
-// be compared with another.
+// not be compared with another.
 //
 // This is a flow-insensitive taint analysis. It follows integers that come from
 // pointers through variables, members, arguments and results; all other storage

@@ -193,8 +193,9 @@ public:
     if (B->isCompoundAssignmentOp() ||
         (B->isAssignmentOp() && takesRightFirst(*B))) {
       const WriteSet *Left = effectOf(B->getLHS());
-      if (Left && (B->getRHS()->HasSideEffects(Context) ||
-                   readsModified(B->getRHS(), *Left)))
+      if ((Left && (B->getRHS()->HasSideEffects(Context) ||
+                    readsModified(B->getRHS(), *Left))) ||
+          (writesShared(B->getLHS()) && hasCall(B->getRHS())))
         add(B, EvalOrderHazard::Assignment);
     } else if (B->isAssignmentOp()) {
       if (const WriteSet *Right = effectOf(B->getRHS());
@@ -225,10 +226,31 @@ public:
       inOrder(llvm::SmallVector<const Expr *, 8>(List->inits().begin(),
                                                  List->inits().end()),
               List);
+    if (const auto *Atomic = dyn_cast<AtomicExpr>(S))
+      inOrder({Atomic->getSubExprs(), Atomic->getNumSubExprs()});
     return true;
   }
 
 private:
+  /// Returns true if \p E itself assigns an object that a callee can access.
+  bool writesShared(const Expr *E) const {
+    bool Writes = false;
+    forEachIn(E, [&](const Stmt *S) {
+      if (const Expr *Target = targetOf(S)) {
+        const VarDecl *V = variableOf(Target);
+        Writes |= !V || (!compat::startsWith(V->getName(), "__transver_") &&
+                         (V->hasGlobalStorage() ||
+                          Unit.isAddressTaken(V->getCanonicalDecl())));
+      }
+    });
+    return Writes;
+  }
+  static bool hasCall(const Expr *E) {
+    bool Calls = false;
+    forEachIn(E, [&](const Stmt *S) { Calls |= isa<CallExpr>(S); });
+    return Calls;
+  }
+
   void add(const Expr *E, EvalOrderHazard::Kind K) {
     if (Seen.insert({E, K})
             .second) // Initializer lists are visited in two forms.

@@ -325,7 +325,8 @@ void LoopModSet::change(Region &R, PointsTo::Object O, bool IsOwn,
                        Element->isArithmeticType();
   // Havocking the members of a struct would miss its padding.
   const bool MayWritePadding =
-      !IsDirect && W.LValue && W.LValue->getType()->isArithmeticType() &&
+      !IsDirect && W.LValue && !W.LValue->getType()->isPointerType() &&
+      !Unit.Context.hasSameUnqualifiedType(W.LValue->getType(), Element) &&
       !hasMember(Element, selectionOf(W.LValue).Field) &&
       Element->isRecordType() && !Element->isIncompleteType() &&
       !Unit.Context.hasUniqueObjectRepresentations(Element);

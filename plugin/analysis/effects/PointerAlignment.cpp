@@ -69,6 +69,10 @@ public:
                ->isFunctionProtoType() &&
           Call->getNumArgs())
         Found = Call;
+      for (const Expr *Argument : Call->arguments())
+        if (const RecordDecl *Union = Argument->getType()->getAsRecordDecl();
+            Union && Union->hasAttr<TransparentUnionAttr>())
+          Found = Call;
       return true;
     }
     const std::string Name = F->getNameAsString();
@@ -88,6 +92,12 @@ public:
           compat::evaluateInt(*Call->getArg(2), Context, Size)
               ? llvm::MinAlign(VoidAlignment, Size.getLimitedValue())
               : 1;
+      // Sorting in other units than elements exchanges pointers of different
+      // types.
+      if (const QualType Element = pointeeOf(Call->getArg(0));
+          Call->getType()->isVoidType() && holdsPointer(Element, Context) &&
+          Size.getLimitedValue() != Context.getTypeSize(Element) / 8)
+        Found = Call;
       return true;
     }
     // A thread gets its argument unchanged. Any other callback may get any
@@ -110,7 +120,9 @@ public:
                     !Clears &&
                     (Copies || Effect == External::Stateful ||
                      has(*F, Trait::WritesBytes));
-      if (IsUntyped && I < F->getNumParams() && mayPassMember(*Call, *Argument))
+      if (IsUntyped && I < F->getNumParams() &&
+          (mayPassMember(*Call, *Argument) ||
+           Argument->IgnoreParenCasts()->getType()->isIntegerType()))
         Found = Call;
       else if (IsUntyped && pointeeOf(Argument)->isVoidType())
         UntypedWrite = Call;
@@ -188,7 +200,7 @@ public:
                            (Member && fieldOf(*Member).getParent()->isUnion() &&
                             !HandlerStores.count(E));
     if (IsUntyped && holdsPointer(E->getType(), Context) &&
-        !(E->getType()->isPointerType() &&
+        !(isa<VAArgExpr>(E) && E->getType()->isPointerType() &&
           E->getType()->getPointeeType()->isCharType()))
       Found = E;
     return true;

@@ -414,7 +414,9 @@ void AccessTable::applySummary(
     int64_t Value = 0;
     if (Exit.Parameter >= 0) {
       AtCall.Low = INT64_MIN, AtCall.High = INT64_MAX;
+      // An old-style definition converts its argument itself.
       if (unsigned(Exit.Parameter) < Call->getNumArgs() &&
+          Call->getDirectCallee()->getDefinition()->hasWrittenPrototype() &&
           isConstant(*Call->getArg(Exit.Parameter), Context, Value))
         AtCall.Low = AtCall.High = Value;
     }

@@ -96,6 +96,17 @@ public:
         }
       }
       const QualType Declared = pointee(*Argument);
+      if (!Declared.isNull() && Declared.isConstQualified()) {
+        // writev() finds its bytes through a struct.
+        if (const RecordDecl *Record = Declared->getAsRecordDecl())
+          for (const FieldDecl *Member : Record->fields())
+            ReadsBytes |= Member->getType()->isVoidPointerType();
+        // The bytes may continue after a member.
+        if (const Expr *Object = addressedBy(*Argument->IgnoreParenCasts());
+            Object && Declared->isVoidType() && selectionOf(Object).Field &&
+            !Object->getType()->isArrayType())
+          expose(selectionOf(Object).wholeType());
+      }
       if (externalOf(*F) == External::Pure ||
           (!Declared.isNull() && Declared->isVoidType() &&
            Declared.isConstQualified() && !has(*F, Trait::CopiesPrefix) &&
@@ -117,7 +128,12 @@ public:
       if (has(F, Trait::WritesBytes) && Call->getNumArgs())
         Sub = Call->getArg(0)->IgnoreParenCasts();
     }
-    const QualType From = pointee(*Sub), To = pointee(*E);
+    QualType From = pointee(*Sub), To = pointee(*E);
+    while (!From.isNull() && !To.isNull() && From->isPointerType() &&
+           To->isPointerType()) {
+      From = From->getPointeeType();
+      To = To->getPointeeType();
+    }
     if (From.isNull() || To.isNull() || Passed.count(Sub) ||
         Context.hasSameUnqualifiedType(Context.getBaseElementType(From),
                                        Context.getBaseElementType(To)))
@@ -125,6 +141,8 @@ public:
     if (const Expr *Object = addressedBy(*Sub);
         Object && !To->isVoidType() && selectionOf(Object).Field)
       expose(selectionOf(Object).wholeType());
+    if (!From->isVoidType())
+      expose(To);
     const bool IsPadded = hasPadding(From, Context);
     if (IsPadded && Type.isNull())
       Type = From.getUnqualifiedType();

@@ -30,7 +30,7 @@ void Transfer::call(const CallExpr &Call) {
   const FunctionDecl *F = libraryCallee(Call);
   if (!F) {
     const FunctionDecl *Callee = Call.getDirectCallee();
-    if (!Callee || !Callee->hasBody() ||
+    if (!Callee || !Callee->hasBody() || Vars.Rules.KeepsBuffers ||
         Vars.Rules.MayWrite.count(Callee->getCanonicalDecl()))
       overwrite({});
     if (!Callee || !Callee->hasBody() ||
@@ -78,15 +78,18 @@ void Transfer::call(const CallExpr &Call) {
       release();
       continue;
     }
-    if ((T->getPointeeType()->isScalarType() &&
-         !T->getPointeeType()->isCharType() && Vars.Rules.KeepsTypes) ||
+    // No string lies in a tracked variable.
+    if (Values.slotOf(addressedVariable(Argument)) >= 0 ||
         has(*F, Trait::SplitsString))
       continue;
     // An object other than a string may contain pointers through which the
     // callee writes.
-    const bool WritesOnlyThere =
-        has(*F, Trait::WritesBytes) || has(*F, Trait::CopiesPrefix) ||
-        asPointer(Argument, Context)->getType()->getPointeeType()->isCharType();
+    const bool WritesOnlyThere = has(*F, Trait::WritesBytes) ||
+                                 has(*F, Trait::CopiesPrefix) ||
+                                 asPointer(Argument, Context)
+                                     ->getType()
+                                     ->getPointeeType()
+                                     ->isArithmeticType();
     overwrite(WritesOnlyThere ? N.pointerInfo(Argument).Base : BaseObject());
   }
   // After `strtol(s, &end, ...)`, `end` points into the string `s`.

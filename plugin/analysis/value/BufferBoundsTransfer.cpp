@@ -417,7 +417,8 @@ void Transfer::store(const Expr *LValue, const Expr *Value) {
   LValue = LValue->IgnoreParens();
   const QualType T = LValue->getType();
   if (!T->isCharType()) {
-    if (T->isRecordType() || !Vars.Rules.KeepsTypes || isInUnion(LValue))
+    if (const VarDecl *V = variableOf(LValue);
+        !V || !Vars.Rules.Unaddressed.count(V->getCanonicalDecl()))
       overwrite(N.baseAt(LValue));
     return;
   }
@@ -451,7 +452,7 @@ void Transfer::store(const Expr *LValue, const Expr *Value) {
 void Transfer::declare(const VarDecl &Declared) {
   const VarDecl *V = Declared.getCanonicalDecl();
   // The declaration may be executed again, in a loop.
-  if (!V->getType()->isScalarType())
+  if (!V->getType()->isScalarType() || Values.slotOf(V) < 0)
     overwrite(Vars.baseOf(*V));
   const Expr *Init = Declared.getInit();
   if (const int Row = Vars.rowOf(V); Row >= 0)

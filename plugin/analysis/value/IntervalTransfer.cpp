@@ -63,6 +63,7 @@ bool onlyBorrows(const CallExpr &Call) {
   // printed address can be read back.
   return (isCallOf(&Call, Trait::NoCapture) || isGetlineCall(&Call)) &&
          !Call.getType()->isPointerType() &&
+         !isCallOf(&Call, Trait::StoresEndPointer) &&
          !Call.getDirectCallee()->getName().contains("printf") &&
          llvm::none_of(Call.arguments(), [](const Expr *Argument) {
            return Argument->getType()->isFunctionPointerType();

@@ -137,7 +137,8 @@ bool assume(const IntervalTransfer &Values, const Expr *E, bool Truth,
     return true;
   const auto Both = [&](AbstractValue OfLeft, AbstractValue OfRight) {
     if (std::max(OfLeft.Low, A.Low) >= 0)
-      if (const int Line = Values.slotOf(getlineBuffer(L)); Line >= 0)
+      if (const int Line = Values.slotOf(getlineBuffer(L));
+          Line >= 0 && !R->HasSideEffects(getlineBuffer(L)->getASTContext()))
         S[Line].Low = std::max<Wide>(S[Line].Low, 1);
     return OfLeft.Low <= A.High && OfLeft.High >= A.Low &&
            OfRight.Low <= C.High && OfRight.High >= C.Low &&

@@ -181,10 +181,12 @@ public:
         Effect != External::Fills && Effect != External::CopiesString &&
         !has(*F, Trait::NoCapture) && !has(*F, Trait::ReadsLine))
       return true;
-    // A function such as strtol may store a pointer into the array.
+    // A function such as strtol, or a callback, may store a pointer into the
+    // array.
     if (llvm::any_of(Call->arguments(), [](const Expr *Argument) {
           const QualType T = Argument->getType();
-          return T->isPointerType() && T->getPointeeType()->isPointerType();
+          return T->isFunctionPointerType() ||
+                 (T->isPointerType() && T->getPointeeType()->isPointerType());
         }))
       return true;
     if (has(*F, Trait::SplitsString)) // strtok retains the pointer.
@@ -231,75 +233,12 @@ private:
   llvm::DenseSet<const Stmt *> Last;
 };
 
-/// Returns true if \p E calls an allocator, or a wrapper like xmalloc() that obtains a `void *` in no other way.
-bool isNewAllocation(const Expr *E, bool AllowsWrapper = true) {
-  const auto *Call = dyn_cast<CallExpr>(E->IgnoreParenCasts());
-  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-  if (!F)
-    return false;
-  if (!hasOwnBody(*F))
-    return has(*F, Trait::SizedBy1) || has(*F, Trait::SizedBy2) ||
-           has(*F, Trait::SizedByBoth);
-  bool IsWrapper = AllowsWrapper;
-  forEachIn(F->getBody(), [&](const Stmt *S) {
-    const auto *Value = dyn_cast<Expr>(S);
-    if (!IsWrapper || !Value || !Value->getType()->isVoidPointerType())
-      return;
-    Value = Value->IgnoreParenCasts();
-    const VarDecl *V = namedVariable(Value);
-    IsWrapper =
-        V ? V->hasLocalStorage() && !isa<ParmVarDecl>(V) &&
-                V->getType()->isVoidPointerType()
-          : isa<IntegerLiteral>(Value) ||
-                (targetOf(Value) && Value->getType()->isVoidPointerType()) ||
-                isNewAllocation(Value, false);
-  });
-  return IsWrapper;
-}
-
-/// Finds the functions whose bodies free or write memory, and whether
-/// characters may be accessed as another type.
+/// Finds the functions whose bodies free or write memory.
 class MemoryReader : public Visitor {
 public:
   explicit MemoryReader(UnitCFAs &Unit)
       : Unit(Unit), Graph(CallGraph::get(Unit)) {}
 
-  /// True if the cast E from `From *` to `To *` cannot make a string writable
-  /// through another type.
-  static bool keepsType(const CastExpr &E, QualType From, QualType To) {
-    const CastKind K = E.getCastKind();
-    if (K == CK_LValueToRValue || K == CK_NullToPointer ||
-        (From->isCharType() && To->isCharType()))
-      return true;
-    if (From->isVoidType())
-      return isNewAllocation(E.getSubExpr()) || To.isConstQualified();
-    // An array in a union may overlap a string in another member.
-    if (const auto *Decay =
-            dyn_cast<ImplicitCastExpr>(E.getSubExpr()->IgnoreParens());
-        Decay && Decay->getCastKind() == CK_ArrayToPointerDecay &&
-        !From->isCharType() && isInUnion(Decay->getSubExpr()))
-      return false;
-    if (K == CK_NoOp) // The cast may remove `const`.
-      return !From.isConstQualified() || To.isConstQualified();
-    // Structs and arrays may contain strings.
-    const auto MayHold = [](QualType T) {
-      return T->isCharType() || T->isRecordType() || T->isArrayType();
-    };
-    return !MayHold(From) && !MayHold(To);
-  }
-  bool VisitCastExpr(CastExpr *E) override {
-    const QualType From = E->getSubExpr()->getType(), To = E->getType();
-    if (!To->isPointerType() || To->isVoidPointerType())
-      return true;
-    KeepsTypes &= To->isFunctionPointerType() ||
-                  (E->getCastKind() != CK_IntegralToPointer &&
-                   !(E->getCastKind() == CK_LValueToRValue &&
-                     isInUnion(E->getSubExpr())));
-    if (!From->isPointerType())
-      return true;
-    KeepsTypes &= keepsType(*E, From->getPointeeType(), To->getPointeeType());
-    return true;
-  }
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     if (isModelCode(*F))
       return true;
@@ -335,6 +274,10 @@ public:
   /// Marks the current function as writing memory, unless \p LValue names a
   /// non-character scalar variable that no string of a caller can be in.
   void write(const Expr *LValue) {
+    if (const VarDecl *Whole = variableOf(LValue);
+        Whole && !isAlias(*Whole) &&
+        !Unit.isAddressTaken(Whole->getCanonicalDecl()))
+      Unaddressed.insert(Whole->getCanonicalDecl());
     const VarDecl *V = namedVariable(LValue);
     if (!V || !V->getType()->isScalarType() || V->getType()->isCharType() ||
         (V->hasGlobalStorage() && Unit.isAddressTaken(V)))
@@ -348,9 +291,6 @@ public:
   bool VisitUnaryOperator(UnaryOperator *E) override {
     if (E->isIncrementDecrementOp())
       write(E->getSubExpr());
-    KeepsTypes &= E->getOpcode() != UO_AddrOf ||
-                  E->getType()->getPointeeType()->isCharType() ||
-                  !isInUnion(E->getSubExpr());
     return true;
   }
   bool VisitStmt(Stmt *S) override {
@@ -382,8 +322,8 @@ public:
 
   /// The functions whose own bodies may free or write memory.
   std::vector<CallGraph::Node> Releases, Writes;
-  bool IsOpen = false, HasHandlers = false, KeepsTypes = true,
-       KeepsBuffers = false;
+  llvm::DenseSet<const VarDecl *> Unaddressed;
+  bool IsOpen = false, HasHandlers = false, KeepsBuffers = false;
 
 private:
   void mark(std::vector<CallGraph::Node> &Nodes) const {
@@ -410,7 +350,7 @@ MemoryRules memoryRulesOf(UnitCFAs &Unit) {
   MemoryReader Read(Unit);
   Read.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   MemoryRules Rules;
-  Rules.KeepsTypes = Read.KeepsTypes;
+  Rules.Unaddressed = std::move(Read.Unaddressed);
   Rules.KeepsBuffers = Read.KeepsBuffers;
   Rules.MayFree = Graph.declarationsIn(Graph.reaching(Read.Releases));
   Rules.MayWrite = Graph.declarationsIn(Graph.reaching(Read.Writes));

@@ -1,8 +1,8 @@
 //===- Memory.h - Unit-wide facts about memory ------------------*- C++ -*-===//
 //
 // The flow-insensitive facts that the buffer-bounds analysis (BufferBounds.h)
-// needs about a whole unit: which calls may free or write memory, whether
-// characters may be written through another type, and whether the library
+// needs about a whole unit: which calls may free or write memory, and whether
+// the library
 // retains pointers to buffers. The effects of functions are over-approximated
 // and propagated over the call graph.
 //
@@ -23,9 +23,9 @@ class UnitCFAs;
 /// Facts about how a whole translation unit uses memory. The default values are
 /// the conservative ones.
 struct MemoryRules {
-  /// No character pointer is converted to a pointer to another type, or vice
-  /// versa.
-  bool KeepsTypes = false;
+  /// The written variables (canonical declarations) into which no pointer
+  /// points.
+  llvm::DenseSet<const clang::VarDecl *> Unaddressed;
   /// The library may write to a buffer that was passed in an earlier call.
   bool KeepsBuffers = true;
   /// The functions (canonical declarations) whose call may run code of the

@@ -21,8 +21,10 @@ bool isComplexPart(const UnaryOperator &E) {
 
 /// Adds the symbol that D refers to through an alias or an asm label.
 static void addAliasedSymbols(const Decl &D, llvm::StringSet<> &Aliased) {
-  if (isAlias(D))
+  if (isAlias(D)) {
     Aliased.insert(definingSymbolOf(D));
+    Aliased.insert(cast<NamedDecl>(D).getName());
+  }
   if (const auto *A = D.getAttr<AsmLabelAttr>())
     Aliased.insert(A->getLabel());
 }

@@ -37,7 +37,20 @@ public:
 
   void walk(const Stmt *S);
   void exclude(QualType T);
+  /// Excludes whatever can be reached from an object of type \p T, which is
+  /// accessed with another type.
+  void excludePunned(QualType T);
+  llvm::DenseSet<const RecordDecl *> Punned;
 };
+
+void Finder::excludePunned(QualType T) {
+  while (T->isPointerType() || T->isArrayType())
+    T = QualType(T->getPointeeOrArrayElementType(), 0);
+  exclude(T);
+  if (const RecordDecl *R = recordOf(T); R && Punned.insert(R).second)
+    for (const FieldDecl *F : R->fields())
+      excludePunned(F->getType());
+}
 
 /// Excludes all members of \p T and of nested structs, since \p T may be
 /// written as a whole.
@@ -65,7 +78,7 @@ void Finder::walk(const Stmt *S) {
             dyn_cast<RecordDecl>(M->getMemberDecl()->getDeclContext());
         Of && Of->isUnion())
       for (const FieldDecl *F : Of->fields())
-        exclude(F->getType());
+        excludePunned(F->getType());
   // The program must not see the order of addresses, nor get a pointer without
   // a visible conversion.
   if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isRelationalOp())
@@ -107,10 +120,11 @@ void Finder::walk(const Stmt *S) {
     if (From->isPointerType() && To->isPointerType()) {
       From = From->getPointeeType();
       To = To->getPointeeType();
-      const RecordDecl *A = recordOf(From), *B = recordOf(To);
-      if (A != B && !From->isVoidType() && !To->isVoidType()) {
-        exclude(From);
-        exclude(To);
+      if (From.getCanonicalType().getTypePtr() !=
+              To.getCanonicalType().getTypePtr() &&
+          !From->isVoidType() && !To->isVoidType()) {
+        excludePunned(From);
+        excludePunned(To);
       } else if (From->isVoidType() != To->isVoidType() &&
                  Cast->getCastKind() != CK_NullToPointer &&
                  !calls(Cast->getSubExpr(), External::Allocates)) {
@@ -163,7 +177,7 @@ Links::Links(UnitCFAs &Unit, const LoopModSet &Known) {
       Found.walk(V->getInit());
   if (Found.CastsFromVoid && Found.VoidPointees.size() > 1)
     for (const Type *T : Found.VoidPointees)
-      Found.exclude(QualType(T, 0));
+      Found.excludePunned(QualType(T, 0));
   if (Found.AllExcluded ||
       Unit.Context.getTypeSize(Unit.Context.VoidPtrTy) != 64)
     return;

@@ -14,6 +14,7 @@
 #include "support/Sources.h"
 #include "support/TripCountEstimate.h"
 #include "support/Types.h"
+#include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
@@ -71,6 +72,7 @@ struct HiddenEffects : Visitor {
   /// The size expression of a variable-length array type that has side effects
   /// or reads an untracked object, or null if none was found.
   const Expr *Length = nullptr;
+  const Expr *Alias = nullptr; ///< A second name of a variable or function.
 
   /// The argument of the most recently visited call that tests pointer
   /// validity. The argument is never stored, so a cast from an integer there
@@ -88,6 +90,11 @@ struct HiddenEffects : Visitor {
     PointersAreNumbers |=
         E->getCastKind() == CK_IntegralToPointer && E != ValidityArgument;
     return !isa<ExplicitCastExpr>(E) || lengthsOf(E->getType());
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    if (isAlias(*E->getDecl()))
+      Alias = E;
+    return true;
   }
   bool VisitMemberExpr(MemberExpr *E) override {
     const auto *F = dyn_cast<FieldDecl>(E->getMemberDecl());
@@ -481,6 +488,8 @@ void Writer::run() {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (Known.isReached(I))
       Odd.TraverseDecl(const_cast<FunctionDecl *>(Unit.Functions[I].Decl));
+  if (Odd.Alias)
+    return refuse("the program uses an alias", Odd.Alias->getExprLoc());
   if (Odd.Length)
     return refuse(
         "an array size in a type has side effects or reads an untracked object",
@@ -540,6 +549,13 @@ void Writer::run() {
     if (const CallExpr *Call =
             Emitter.TestsValidity ? Known.releaseIn(R) : nullptr)
       return refuse("a loop iteration frees memory", Call->getExprLoc());
+    // Nor does it change the length of an array.
+    if (R.isLabel())
+      for (const Decl *D : Unit.Functions[R.Function].Decl->decls())
+        if (const auto *V = dyn_cast<VarDecl>(D);
+            V && !isa<ParmVarDecl>(V) && V->getType()->isVariablyModifiedType())
+          return refuse("a variable-length array in a loop of gotos",
+                        V->getLocation());
     PlacesIn[R.Function].push_back(K.Places.size());
     addPlaces(R, Collected, Known);
   }

@@ -19,6 +19,8 @@
 //       Has one fixed result. The result becomes nondeterministic.
 //   long double arithmetic; the bits of a NaN
 //       Differ from the machine's. They become nondeterministic.
+//   x / y with a subnormal x
+//       Loses digits. Both operands are scaled first.
 //   a - 1 < a
 //       Is false, since offsets are unsigned. The difference is compared with 0.
 //   (uintptr_t)(p + 8), where container_of has moved p before its object
@@ -46,6 +48,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "passes/lower/CBMCFeatures.h"
 #include "passes/lower/Locals.h"
 #include "passes/lower/Pass.h"
 #include "support/Compat.h"
@@ -68,88 +71,12 @@ namespace {
 /// The limit on the total number of elements expanded from range designators.
 constexpr uint64_t MaxElements = 1 << 17;
 
-/// Determines which of the costly workarounds the program needs.
-struct FeatureFinder : Visitor {
-  bool ReadsFloatBits = false; ///< The bits of a NaN may be read.
-  bool ReadsLongDoubleBits = false;
-  bool MovesBackward = false;  ///< A pointer may come before its object.
-  bool HasContainerOf = false; ///< So may a pointer to a struct.
-
-  bool VisitUnaryOperator(UnaryOperator *E) override {
-    MovesBackward |= E->getType()->isPointerType() && E->isDecrementOp();
-    return true;
-  }
-  bool VisitBinaryOperator(BinaryOperator *E) override {
-    if (E->getType()->isPointerType() &&
-        (E->isAdditiveOp() || E->isCompoundAssignmentOp()))
-      MovesBackward |= E->getOpcode() == BO_Sub ||
-                       E->getOpcode() == BO_SubAssign ||
-                       mayBeNegative(E->getRHS());
-    return true;
-  }
-  bool VisitStmt(Stmt *S) override {
-    if (const auto *U = dyn_cast<UnaryOperator>(S);
-        U && U->getOpcode() == UO_AddrOf)
-      if (const auto *Element =
-              dyn_cast<ArraySubscriptExpr>(U->getSubExpr()->IgnoreParens()))
-        MovesBackward |= mayBeNegative(Element->getIdx());
-    return true;
-  }
-  /// An unsigned offset is negative in effect if it wraps around, as in `n - 1`.
-  static bool mayBeNegative(const Expr *E) {
-    E = E->IgnoreParenImpCasts();
-    return !isa<IntegerLiteral>(E) &&
-           (E->getType()->isSignedIntegerType() || isa<BinaryOperator>(E));
-  }
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
-  }
-  /// Records that an object of type \p T may be read with another type.
-  void expose(QualType T) {
-    const Type *Element = T->getBaseElementTypeUnsafe();
-    ReadsFloatBits |= Element->isFloatingType();
-    ReadsLongDoubleBits |=
-        Element->isSpecificBuiltinType(BuiltinType::LongDouble);
-    if (const RecordDecl *Record = Element->getAsRecordDecl())
-      for (const FieldDecl *F : Record->fields())
-        expose(F->getType());
-  }
-  bool VisitMemberExpr(MemberExpr *E) override {
-    if (const auto *Record =
-            dyn_cast<RecordDecl>(E->getMemberDecl()->getDeclContext());
-        Record && Record->isUnion())
-      for (const FieldDecl *F : Record->fields())
-        expose(F->getType());
-    return true;
-  }
-  bool VisitCastExpr(CastExpr *E) override {
-    const QualType From = E->getSubExpr()->getType()->getPointeeType();
-    if (E->getCastKind() == CK_BitCast && !From.isNull() &&
-        !From->isRecordType())
-      expose(From);
-    const auto *Moved =
-        dyn_cast<BinaryOperator>(E->getSubExpr()->IgnoreParenCasts());
-    HasContainerOf |= Moved && Moved->getOpcode() == BO_Sub &&
-                      E->getCastKind() == CK_BitCast &&
-                      E->getType()->isPointerType() &&
-                      E->getType()->getPointeeType()->isRecordType();
-    return true;
-  }
-  bool VisitDeclRefExpr(DeclRefExpr *E) override {
-    const IdentifierInfo *Name = E->getDecl()->getIdentifier();
-    ReadsFloatBits |= Name && (Name->getName().contains("signbit") ||
-                               Name->getName().contains("copysign"));
-    return true;
-  }
-};
-
 class WorkaroundWriter : public Visitor {
 public:
   WorkaroundWriter(ASTContext &Context, const TokenBuffer &Tokens,
                    EditSet &Edits)
-      : Context(Context), Tokens(Tokens), Edits(Edits) {
-    Features.TraverseDecl(Context.getTranslationUnitDecl());
-  }
+      : Context(Context), Tokens(Tokens), Edits(Edits),
+        Features(findCBMCFeatures(Context)) {}
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     const llvm::SaveAndRestore<bool> Outer(IsInModel, isModelCode(*F));
@@ -163,6 +90,12 @@ public:
           Context.getSourceManager().isBeforeInTranslationUnit(
               E->getLocation(), Alias->getLocation()))
         Refused = "an alias that is used before its declaration";
+    // CBMC gives all enumerators the type that the largest needs.
+    if (const auto *Enum = dyn_cast<EnumDecl>(E->getDecl()->getDeclContext());
+        Enum &&
+        std::max(Enum->getNumPositiveBits() + 1, Enum->getNumNegativeBits()) >
+            Context.getIntWidth(Context.IntTy))
+      castToOwnType(*E);
     return true;
   }
 
@@ -211,16 +144,18 @@ public:
     const bool HasOtherSign =
         (Left->refersToBitField() || Left->getType()->isEnumeralType()) &&
         (Op == BO_Div || Op == BO_Rem || Op == BO_Shr);
-    if (!Truncates && !HasOtherSign && !isInexact(In))
+    const bool Scales = mayDivideSubnormal(*B, In);
+    if (!Truncates && !HasOtherSign && !Scales && !isInexact(In))
       return true;
     if (Left->HasSideEffects(Context)) {
       Refused = "a compound assignment to an operand with side effects";
       return true;
     }
-    Code Value = approximated(c::quote("($0)($1) $2 __transver_by",
-                                       typeName(In, Context), tokensOf(*Left),
-                                       BinaryOperator::getOpcodeStr(Op)),
-                              In);
+    Code Value = approximated(
+        Scales ? scaledQuotient(tokensOf(*Left), "__transver_by", In)
+               : c::quote("($0)($1) $2 __transver_by", typeName(In, Context),
+                          tokensOf(*Left), BinaryOperator::getOpcodeStr(Op)),
+        In);
     if (Truncates)
       Value = convertOrHavoc(C, Value, anyValue(C.To), Context);
     rewrite(*B, c::quote("({ $0 __transver_by = ($1); $2 = $3; +($2); })",
@@ -232,6 +167,9 @@ public:
   bool VisitUnaryOperator(UnaryOperator *E) override {
     if (E->isIncrementDecrementOp() && !IsInModel && isExtended(E->getType()))
       Refused = "an increment of a long double";
+    // Clang does not promote this value like the bit-field.
+    if (E->isPostfix() && E->getSubExpr()->refersToBitField())
+      castToOwnType(*E);
     return true;
   }
 
@@ -401,6 +339,11 @@ private:
     if (Rewritten.insert(&E).second)
       replace(E, std::move(New));
   }
+  void castToOwnType(const Expr &E) {
+    rewrite(E,
+            c::quote("(($0)$1)", typeName(bare(E.getType(), Context), Context),
+                     tokensOf(E)));
+  }
   void foldInteger(const Expr &E) {
     if (Expr::EvalResult Value; E.EvaluateAsInt(Value, Context))
       rewrite(E, c::quote("(($0)$1)",
@@ -441,7 +384,32 @@ private:
                     typeName(T, Context), "__transver_float", Value,
                     "__transver_nan");
   }
+  /// Returns true if the division \p E in the type \p T may have a subnormal
+  /// dividend.
+  bool mayDivideSubnormal(const BinaryOperator &E, QualType T) const {
+    llvm::APFloat Value(0.0);
+    return (E.getOpcode() == BO_Div || E.getOpcode() == BO_DivAssign) &&
+           !IsInModel && T->isRealFloatingType() &&
+           Context.getTypeSize(T) <= 64 &&
+           E.getLHS()->IgnoreParenCasts()->getType()->isFloatingType() &&
+           !E.isEvaluatable(Context, Expr::SE_AllowUndefinedBehavior) &&
+           (!E.getLHS()->EvaluateAsFloat(Value, Context) || Value.isDenormal());
+  }
+  /// Scaling is exact, unless the divisor overflows; the quotient is then 0
+  /// anyway.
+  Code scaledQuotient(const Code &Left, const Code &Right, QualType T) const {
+    return c::quote("({ $0 $1 = ($3), $2 = ($4); if (-$5 < $1 && $1 < $5) $1 "
+                    "*= 0x1p64f, $2 *= 0x1p64f; $1 / $2; })",
+                    typeName(T.getUnqualifiedType(), Context),
+                    "__transver_dividend", "__transver_divisor", Left, Right,
+                    Context.getTypeSize(T) == 32 ? "0x1p-126f" : "0x1p-1022");
+  }
   void approximateResult(const BinaryOperator &E) {
+    if (mayDivideSubnormal(E, E.getType()))
+      return rewrite(
+          E, approximated(scaledQuotient(tokensOf(*E.getLHS()),
+                                         tokensOf(*E.getRHS()), E.getType()),
+                          E.getType()));
     if (!isInexact(E.getType()))
       return;
     // A constant may stand where no statement expression is allowed.
@@ -637,7 +605,7 @@ private:
   llvm::DenseSet<SourceLocation> Seen;
   llvm::DenseSet<const Expr *> Signed, Converted, Rewritten;
   std::vector<std::pair<TokenRange, Code>> Pending;
-  FeatureFinder Features;
+  const CBMCFeatures Features;
   bool IsInModel = false;
   uint64_t Written = 0;
 };

@@ -49,11 +49,12 @@ struct OrderWriter {
   }
 
   void takeRightFirst(const BinaryOperator *B) {
-    const QualType T = B->getRHS()->getType().getUnqualifiedType();
+    QualType T = B->getRHS()->getType().getAtomicUnqualifiedType();
+    if (!isNameable(T))
+      T = T->isPointerType() ? Context.VoidPtrTy : bare(T, Context);
     const TokenRange All = rangeOf(B), Left = rangeOf(B->getLHS()),
                      Right = rangeOf(B->getRHS());
-    if (!T->isScalarType() || !isNameable(T) || All.empty() || Left.empty() ||
-        Right.empty())
+    if (!T->isScalarType() || All.empty() || Left.empty() || Right.empty())
       return;
     const std::string Name = Fresh.fresh("right");
     const char *Form =

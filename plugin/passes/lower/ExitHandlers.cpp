@@ -90,7 +90,8 @@ private:
     if (llvm::none_of(Into, [&](const InitFunction &Known) {
           return Known.F->getCanonicalDecl() == F->getCanonicalDecl();
         }))
-      Into.push_back({F, compat::priorityOf(*A, F->getASTContext())});
+      Into.push_back({F->getDefinition() ? F->getDefinition() : F,
+                      compat::priorityOf(*A, F->getASTContext())});
   }
 };
 

@@ -68,8 +68,7 @@ bool jumpsBackOverObject(const Stmt &Body) {
   llvm::DenseSet<const Stmt *> Borrowed;
   bool HasLabels = false;
   forEachIn(&Body, [&](const Stmt *S) {
-    if (const auto *Call = dyn_cast<CallExpr>(S);
-        Call && onlyBorrows(*Call) && !isCallOf(Call, Trait::StoresEndPointer))
+    if (const auto *Call = dyn_cast<CallExpr>(S); Call && onlyBorrows(*Call))
       Borrowed.insert(Call->arg_begin(), Call->arg_end());
     HasLabels |= isa<LabelStmt>(S);
     if (!Borrowed.count(S))

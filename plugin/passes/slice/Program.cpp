@@ -1,8 +1,10 @@
 //===- Program.cpp - What the slicer knows about a program ----------------===//
 
 #include "passes/slice/Program.h"
+#include "analysis/effects/AddressDependence.h"
 #include "cfa/EvaluationOrder.h"
 #include "output/ProgramFacts.h"
+#include "passes/lower/Pass.h"
 #include "shared/ModelLimits.h"
 #include "support/Compat.h"
 #include "support/Inputs.h"
@@ -100,6 +102,19 @@ static bool mayCarryFunction(const Expr *Argument) {
   return !T->isArithmeticType() || Argument->getType()->isFunctionPointerType();
 }
 
+/// Returns true if \p F belongs to the system, and takes a callback that it may
+/// call outside of any call of unknown code.
+static bool mayDeferCallback(const FunctionDecl &F) {
+  return !has(F, Trait::CallsComparator) &&
+         (isNamed(F.getName()) || compat::startsWith(F.getName(), "__cxa_") ||
+          compat::startsWith(F.getName(), "pthread_") ||
+          F.getASTContext().getSourceManager().isInSystemHeader(
+              F.getCanonicalDecl()->getLocation())) &&
+         llvm::any_of(F.parameters(), [](const ParmVarDecl *P) {
+           return P->getType()->isFunctionPointerType();
+         });
+}
+
 /// Returns true if the C library may access a global named \p Name, even if the
 /// program defines it.
 static bool isLibraryVariable(StringRef Name) {
@@ -152,6 +167,10 @@ Program::Program(ASTContext &Context, bool IsAbstract)
     return llvm::any_of(Call->arguments(), mayCarryFunction) &&
            calleesOf(*Call).MayBeUnknown;
   });
+  // Unknown code may call exit().
+  if (CallsUnknownCode && functionNamed(RunHandlersFunction, Context))
+    refuse("exit handlers and unknown functions", {});
+  ForgesPointers |= !IsAbstract && findAddressDependence(Context);
 }
 
 void Program::refuse(StringRef Construct, SourceLocation At) {
@@ -324,7 +343,7 @@ void Program::scanReference(const DeclRefExpr &Ref) {
   static const llvm::Regex Others(
       "^(fetest|feget|fopencookie|funopen|dlv?sym|register_printf_)");
   if (externalOf(*F) == External::Jumps || F->hasAttr<ReturnsTwiceAttr>() ||
-      Others.match(Name) ||
+      Others.match(Name) || mayDeferCallback(*F) ||
       llvm::any_of(Irregular, [&](Trait T) { return has(*F, T); }))
     refuse(("a call of '" + Name + "'").str(), Ref.getLocation());
 }

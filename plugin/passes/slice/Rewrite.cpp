@@ -37,6 +37,13 @@ public:
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     return rename(*E->getDecl(), E->getLocation());
   }
+  bool VisitStmt(Stmt *S) override {
+    if (const auto *Name = dyn_cast<PredefinedExpr>(S))
+      Unit.Edits.replace(
+          Unit.Tokens.rangeOf(Name->getLocation()),
+          ("\"" + Name->getFunctionName()->getBytes() + "\"").str());
+    return true;
+  }
   StringRef nameOf(const NamedDecl &D) const {
     const auto Found = NewNames.find(D.getCanonicalDecl());
     return Found == NewNames.end() ? D.getName() : Found->second;

@@ -99,6 +99,10 @@ unsigned iterationBoundOf(const Stmt &S, const FunctionDecl &F) {
                ? int64_t(Value.Val.getInt().getLimitedValue(INT32_MAX))
                : INT32_MAX;
   };
+  bool HasLabel = false;
+  forEachIn(&S, [&](const Stmt *Each) { HasLabel |= isa<LabelStmt>(Each); });
+  if (HasLabel)
+    return Plan::Many;
   if (const auto *Do = dyn_cast<DoStmt>(&S))
     return Number(Do->getCond()) ? Plan::Many : 1;
   const auto *For = dyn_cast<ForStmt>(&S);
@@ -129,6 +133,53 @@ unsigned iterationBoundOf(const Stmt &S, const FunctionDecl &F) {
   return From > Limit || To > Limit
              ? Plan::Many
              : std::max<int64_t>(To - From + (Test->getOpcode() == BO_LE), 1);
+}
+
+/// Returns true if \p S has a node that satisfies \p Test, outside the actions
+/// of automata.
+static bool hasOwnNode(const Stmt *S,
+                       llvm::function_ref<bool(const Stmt *)> Test) {
+  return S && markOf(S).empty() &&
+         (Test(S) || llvm::any_of(S->children(), [&](const Stmt *Child) {
+            return hasOwnNode(Child, Test);
+          }));
+}
+
+/// Returns true if splitting \p S would change Clang's order of evaluation.
+/// Steps follow the order of the tokens, copy a struct at once, and read a
+/// private variable last.
+static bool needsClangOrder(const Stmt &S) {
+  const auto Assigns = [](const Stmt *Each) {
+    const Expr *Target = targetOf(Each);
+    const VarDecl *V = Target ? variableOf(Target) : nullptr;
+    return Target && !(V && compat::startsWith(V->getName(), "__transver_"));
+  };
+  const auto Calls = [](const Stmt *Each) { return isa<CallExpr>(Each); };
+  if (const auto *Call = dyn_cast<CallExpr>(&S)) {
+    bool HasStruct = false;
+    for (const Expr *Argument : Call->arguments()) {
+      if (HasStruct && hasOwnNode(Argument, Calls))
+        return true;
+      HasStruct |= Argument->getType()->isRecordType();
+    }
+  }
+  const auto *List = dyn_cast<InitListExpr>(&S);
+  return List && List->getNumInits() > 1 &&
+         (hasOwnNode(List, Assigns) ||
+          (hasOwnNode(List, Calls) &&
+           hasOwnNode(List->getSyntacticForm(), [](const Stmt *Each) {
+             return isa<DesignatedInitExpr>(Each);
+           })));
+}
+
+/// Returns true if the initializer list of \p V loads from \p V.
+static bool readsItself(const VarDecl &V) {
+  return !V.getType()->isScalarType() &&
+         hasOwnNode(V.getInit(), [&](const Stmt *S) {
+           const auto *Load = dyn_cast<ImplicitCastExpr>(S);
+           return Load && Load->getCastKind() == CK_LValueToRValue &&
+                  variableOf(Load->getSubExpr()) == &V;
+         });
 }
 
 /// Records the calls, accesses and escaping objects of one function body or
@@ -178,6 +229,8 @@ private:
     if (const auto *E = dyn_cast<Expr>(S);
         E && !E->isLValue() && isFixed(E->getType()))
       setObstacle(S->getBeginLoc(), "it uses a struct with a const member");
+    if (needsClangOrder(*S))
+      setObstacle(S->getBeginLoc(), "it depends on the order of evaluation");
     if (const auto *E = dyn_cast<CallExpr>(S))
       return call(*E), false;
     if (const auto *E = dyn_cast<UnaryExprOrTypeTraitExpr>(S)) {
@@ -247,6 +300,8 @@ private:
     }
     if (T->isVariablyModifiedType())
       setObstacle(D.getLocation(), "it uses a variably modified type");
+    else if (V && readsItself(*V))
+      setObstacle(D.getLocation(), "it depends on the order of evaluation");
     else if (D.hasAttr<CleanupAttr>())
       setObstacle(D.getLocation(),
                   "it uses a cleanup attribute, which requires '--models'");

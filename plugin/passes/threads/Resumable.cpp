@@ -294,13 +294,16 @@ private:
     if (Primitive == "pthread_cond_wait" && E->getNumArgs() == 2) {
       value(E->getArg(0), false);
       const Code Mutex = value(E->getArg(1));
-      Out.step(c::statements("__transver_pthread_mutex_unlock($0);", Mutex),
-               How);
+      const Code Error =
+          perform(E, c::call("__transver_pthread_mutex_unlock", Mutex), How,
+                  /*IsUsed=*/true);
       if (Unit.Avoids & AvoidBlocking)
         Out.wait(
             c::quote("!__transver_away || __transver_is_locked($0)", Mutex));
-      return perform(E, c::call("__transver_pthread_mutex_lock", Mutex), How,
-                     IsUsed);
+      return perform(
+          E,
+          c::quote("$0 ? $0 : __transver_pthread_mutex_lock($1)", Error, Mutex),
+          How, IsUsed);
     }
     if (const bool Joins = Primitive == "pthread_join";
         Unit.Avoids & AvoidBlocking && E->getNumArgs() &&
@@ -429,6 +432,14 @@ private:
     if (Test && !IsDo)
       EmitTest("if (!($0)) break;");
     block(Body);
+    // A check in the body must also see what other threads did during the wait.
+    bool HasCheck = false;
+    forEachIn(Waits ? Body : nullptr,
+              [&](const Stmt *Each) { HasCheck |= !markOf(Each).empty(); });
+    if (HasCheck) {
+      EmitTest("if (!($0)) break;");
+      block(Body);
+    }
     if (!Continues.back().Label.empty())
       Out.control(c::statements("$0: ;", Continues.back().Label));
     Continues.pop_back();

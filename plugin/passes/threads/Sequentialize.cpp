@@ -28,6 +28,7 @@
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Reached.h"
 #include "support/Types.h"
 #include "support/ast/Visitor.h"
 
@@ -284,6 +285,26 @@ private:
                     c::call(Callee, Arguments));
   }
 
+  /// Refuses a program that observes a state of threads that turns.c lacks.
+  /// \p AnyThreadExits means that any thread may run the exit handlers.
+  void refuseUnmodeledState(bool AnyThreadExits) {
+    const SourceLocation At = P.Main->Decl->getLocation();
+    if (namesAny(Context, Trait::ChangesRoundingMode))
+      refuse(Unit, At, "each thread has its own rounding mode");
+    for (const auto &[Decl, F] : P.Functions)
+      if (F->Exits && nameOf(Decl) == "__model_once")
+        refuse(Unit, At, "a thread may exit within pthread_once");
+    const auto IdentifiesThread = [](const Decl *D) {
+      const auto *V = dyn_cast<VarDecl>(D);
+      return V && V->getTLSKind() && !isModelCode(*V) &&
+             !compat::startsWith(V->getName(), "__transver_");
+    };
+    if (AnyThreadExits &&
+        (isReferencedIn(Context, "pthread_self") ||
+         llvm::any_of(reachedFrom(*P.Main->Decl), IdentifiesThread)))
+      refuse(Unit, At, "an exit handler may depend on which thread ends last");
+  }
+
   void writeMain() {
     const FunctionDecl &Main = *P.Main->Decl;
     Codes Parameters, Arguments;
@@ -321,6 +342,8 @@ private:
             ? c::statements("  __transver_self = 0; $0(0);\n",
                             RunHandlersFunction)
             : Code();
+    if (P.Threads > 1)
+      refuseUnmodeledState(/*AnyThreadExits=*/!Last.empty());
     Unit.Epilogue.push_back(c::statements(
         "# 1 \"<turns>\"\n"
         "int main($0) {\n"

@@ -232,7 +232,11 @@ static int __transver_pthread_mutex_lock(void *mutex) {
 }
 
 static int __transver_pthread_mutex_timedlock(void *mutex, const void *until) {
-  return (void)until, __transver_pthread_mutex_trylock(mutex) ? 110 /* ETIMEDOUT */ : 0;
+  if (*(int *)mutex == __transver_self + 1 && __transver_kind_of(mutex) == 2)
+    return 35; /* EDEADLK */
+  if (!__transver_pthread_mutex_trylock(mutex))
+    return 0;
+  return ((const unsigned long *)until)[1] < 1000000000 ? 110 /* ETIMEDOUT */ : 22 /* EINVAL */;
 }
 
 static int __transver_pthread_mutex_unlock(void *mutex) {
@@ -288,8 +292,7 @@ static int __transver_pthread_spin_destroy(volatile void *lock) { return (void)l
 /* POSIX allows spurious wakeups, so signaling a condition adds no executions. */
 static int __transver_pthread_cond_wait(void *condition, void *mutex) {
   (void)condition;
-  __transver_pthread_mutex_unlock(mutex);
-  return __transver_pthread_mutex_lock(mutex);
+  return __transver_pthread_mutex_unlock(mutex) ? 1 /* EPERM */ : __transver_pthread_mutex_lock(mutex);
 }
 
 static int __transver_pthread_cond_init(void *condition, const void *attributes) {

@@ -1,6 +1,7 @@
 //===- LValue.cpp - The decoder of lvalues --------------------------------===//
 
 #include "support/ast/LValue.h"
+#include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "clang/Basic/Builtins.h"
@@ -8,6 +9,16 @@
 using namespace clang;
 
 namespace transver {
+
+const MemberExpr *findOverlaidPointer(const Expr *LValue) {
+  for (Selection Part; LValue && (Part = selectionOf(LValue));
+       LValue = Part.Whole)
+    if (Part.Field && Part.Field->getParent()->isUnion())
+      for (const FieldDecl *F : Part.Field->getParent()->fields())
+        if (F != Part.Field && holdsPointer(F->getType(), F->getASTContext()))
+          return cast<MemberExpr>(LValue->IgnoreParens());
+  return nullptr;
+}
 
 const Expr *getDecayedArray(const Expr *Pointer) {
   const auto *Cast = dyn_cast<ImplicitCastExpr>(Pointer->IgnoreParens());

@@ -63,6 +63,10 @@ const clang::Expr *stripMembers(const clang::Expr *LValue);
 /// bounds.
 bool isIndirect(const clang::Expr *LValue);
 
+/// Returns the innermost access within \p LValue to a member of a union that
+/// has a pointer in another member, or null.
+const clang::MemberExpr *findOverlaidPointer(const clang::Expr *LValue);
+
 /// Returns the array that decays to \p Pointer, without parentheses, or null.
 const clang::Expr *getDecayedArray(const clang::Expr *Pointer);
 

@@ -3,8 +3,11 @@
 #include "weave/discharge/InferredFacts.h"
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/init/HeapInit.h"
+#include "analysis/races/Races.h"
 #include "analysis/value/BufferBounds.h"
 #include "analysis/value/IntervalAnalysis.h"
+#include "analysis/value/StackUsage.h"
+#include "support/Library.h"
 #include "support/Types.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/StaticProof.h"
@@ -27,12 +30,22 @@ InferredFacts::InferredFacts(UnitCFAs &Unit)
     Owned = analyzeOwnership(Context, Known, /*MayFail=*/false);
   IsMemoryInitialized = Unit.HasMain && Enabled.has(SanitizerKind::Memory) &&
                         findUntrackedUninitRead(Context, &Known).empty();
+  if (Unit.HasMain && Enabled.has(SanitizerKind::Thread))
+    Racy = findRacyOperations(Context);
+  // After a jump, the sum would include frames that have ended.
+  if (Unit.isWholeProgram() && !namesAny(Context, Trait::ReturnsTwice))
+    StackBytes = estimateStack(Unit, &Known);
+}
+
+bool InferredFacts::hasNothingFor(const Automaton &A) const {
+  return (!Racy && usesBuildingBlock(A, "RACE_FREE")) ||
+         (!StackBytes && usesBuildingBlock(A, "STACK_BOUND"));
 }
 
 bool usesInferredFacts(const Automaton &A) {
-  const StringRef Blocks[] = {"INFERRED",    "REACHABLE", "RANKING",
-                              "INITIALIZED", "OWNED",     "LEAK_FREE",
-                              "IF_PROVED"};
+  const StringRef Blocks[] = {
+      "INFERRED",  "REACHABLE", "RANKING",   "INITIALIZED", "OWNED",
+      "LEAK_FREE", "IF_PROVED", "RACE_FREE", "FRAME_BOUND", "STACK_BOUND"};
   return llvm::any_of(
       Blocks, [&](StringRef Block) { return usesBuildingBlock(A, Block); });
 }

@@ -2,8 +2,7 @@
 //
 // A check that an analysis discharges is trusted by every engine. The building
 // blocks of weave/write/blocks/Inferred.cpp therefore expose the analyses'
-// results to
-// automata, so that executions can test them (automata/audit.ia).
+// results to automata, so that executions can test them (automata/audit.ia).
 //
 //===----------------------------------------------------------------------===//
 
@@ -38,6 +37,8 @@ struct InferredFacts {
   bool isReachable(const Site &S) const {
     return !Known.Unreachable.count(S.E->Op.Node);
   }
+  /// Returns true if \p A tests only a kind of fact that was not inferred.
+  bool hasNothingFor(const Automaton &A) const;
   /// Returns true if an assertion of \p Condition would be discharged.
   bool proves(const CExpr &Condition, const Bindings &Bound) const;
   /// Returns true if \p Condition is a use of such a building block at \p S for
@@ -54,6 +55,9 @@ struct InferredFacts {
   /// there to test that.
   bool IsMemoryInitialized = false;
   bool ArePointersAligned = false;
+  /// The operations that may race, if ThreadSanitizer can test the others.
+  std::optional<llvm::DenseSet<const clang::Stmt *>> Racy;
+  std::optional<uint64_t> StackBytes; ///< See estimateStack().
 };
 
 /// Returns true if \p A asserts inferred facts.

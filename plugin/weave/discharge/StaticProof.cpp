@@ -357,7 +357,12 @@ private:
                           E->getType()->getPointeeType());
     }
     if (const auto *Call = dyn_cast<CallExpr>(E)) {
-      return isCallOf(Call, Trait::ReturnsNonNull)
+      // A result that points into an argument may be freed.
+      return isCallOf(Call, Trait::ReturnsNonNull) &&
+                     llvm::none_of(Call->arguments(),
+                                   [](const Expr *A) {
+                                     return A->getType()->isPointerType();
+                                   })
                  ? sizeInBytes(E->getType()->getPointeeType(), Context)
                  : 0;
     }
@@ -601,7 +606,9 @@ std::optional<APInt> lengthOf(const Expr *E, const ASTContext &Context) {
   if (!Array || isa<VariableArrayType>(Array))
     return std::nullopt;
   const auto *Constant = dyn_cast<ConstantArrayType>(Array);
-  if (Constant && !Constant->getSize().isZero())
+  // Length 0 marks a flexible member, or an array that is defined elsewhere.
+  const VarDecl *V = namedVariable(E->IgnoreParenImpCasts());
+  if (Constant && (!Constant->getSize().isZero() || (V && V->hasDefinition())))
     return Constant->getSize();
   return APInt::getSignedMaxValue(
       Context.getTypeSize(Context.getPointerDiffType()));

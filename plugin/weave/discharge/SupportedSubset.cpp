@@ -1,12 +1,14 @@
 //===- SupportedSubset.cpp - The C that proofs are made for ---------------===//
 
 #include "weave/discharge/SupportedSubset.h"
+#include "analysis/value/Memory.h"
 #include "output/ProgramFacts.h"
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
+#include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/TypeOrdering.h"
 #include "clang/Basic/Builtins.h"
@@ -42,7 +44,7 @@ constexpr char SupportedAttributes[] =
     "hot leaf likely loop maybe_unused minsize no_builtin "
     "no_instrument_function no_profile_instrument_function no_stack_protector "
     "nocommon nodebug nodiscard noescape noinline nomerge nonstring nothrow "
-    "nounroll optnone retain sentinel target tls_model unavailable unlikely "
+    "nounroll optnone retain sentinel tls_model unavailable unlikely "
     "unroll unused visibility warn_unused_result warning "
     "alias Alignas alignas aligned alloc_align alloc_size asm cleanup common "
     "const constructor destructor disable_sanitizer_instrumentation gnu_inline "
@@ -55,6 +57,37 @@ bool isListed(StringRef Name, StringRef List) {
   return List.contains((" " + Name.trim('_') + " ").str());
 }
 
+bool hasNode(const Stmt *S, llvm::function_ref<bool(const Stmt *)> Test) {
+  bool Found = false;
+  forEachIn(S, [&](const Stmt *Each) { Found = Found || Test(Each); });
+  return Found;
+}
+
+/// Returns true if \p S has a `continue` for a loop around it.
+bool continuesOutside(const Stmt *S) {
+  return S && !isa<WhileStmt, DoStmt, ForStmt>(S) &&
+         (isa<ContinueStmt>(S) ||
+          llvm::any_of(S->children(), continuesOutside));
+}
+
+bool continuesInHeader(const Stmt &S) {
+  if (const auto *For = dyn_cast<ForStmt>(&S))
+    return continuesOutside(For->getCond()) || continuesOutside(For->getInc());
+  if (const auto *While = dyn_cast<WhileStmt>(&S))
+    return continuesOutside(While->getCond());
+  return isa<DoStmt>(S) && continuesOutside(cast<DoStmt>(S).getCond());
+}
+
+/// Returns true if the initializer of the aggregate \p V has a call, and takes
+/// the address of \p V.
+bool mayEscapeWhileInitialized(const VarDecl &V) {
+  return V.hasLocalStorage() && isa_and_nonnull<InitListExpr>(V.getInit()) &&
+         hasNode(V.getInit(), [](const Stmt *S) { return isa<CallExpr>(S); }) &&
+         hasNode(V.getInit(), [&](const Stmt *S) {
+           return addressedBy(*S) && variableOf(addressedBy(*S)) == &V;
+         });
+}
+
 class SubsetChecker : public Visitor {
 public:
   explicit SubsetChecker(ASTContext &Context) : Context(Context) {}
@@ -64,6 +97,10 @@ public:
     if (!isSupportedNode(*S))
       return reject(Twine("the construct ") + S->getStmtClassName(),
                     S->getBeginLoc());
+    if (continuesInHeader(*S))
+      return reject("a 'continue' in the header of a loop", S->getBeginLoc());
+    if (const auto *With = dyn_cast<AttributedStmt>(S))
+      HasTailCall |= hasSpecificAttr<MustTailAttr>(With->getAttrs());
     const auto *E = dyn_cast<Expr>(S);
     if (!E || E->getType().isNull())
       return true;
@@ -82,6 +119,17 @@ public:
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     if (!Visitor::TraverseFunctionDecl(F))
       return false;
+    if (F->getNumParams() && F->hasAttr<ConstructorAttr>())
+      return reject("a constructor with parameters", F->getLocation());
+    if (F->doesThisDeclarationHaveABody() &&
+        std::exchange(HasTailCall, false) &&
+        hasNode(F->getBody(), [](const Stmt *S) {
+          const VarDecl *V =
+              addressedBy(*S) ? variableOf(addressedBy(*S)) : nullptr;
+          return V && V->hasLocalStorage();
+        }))
+      return reject("a tail call that ends addressed variables",
+                    F->getLocation());
     // Verifiers give the condition of a statement no scope of its own.
     for (const Decl *D : F->decls())
       if (const auto *Tag = dyn_cast<TagDecl>(D);
@@ -98,6 +146,11 @@ public:
         P && hasEffectInSize(P->getOriginalType()))
       return reject("a side effect in the type of a parameter",
                     D->getLocation());
+    if (V && hasEffectInSize(Context.getBaseElementType(V->getType())))
+      return reject("a side effect in the type of a pointer", D->getLocation());
+    if (V && mayEscapeWhileInitialized(*V))
+      return reject("a call that may access a variable in its initializer",
+                    D->getLocation());
     if (V && V->isStaticLocal() && runsOutsideMain(*V))
       return reject("a start-up hook in a function", D->getLocation());
     return checkAttributes(*D);
@@ -109,6 +162,10 @@ public:
       return true;
     const auto *F = dyn_cast<FunctionDecl>(&D);
     const auto *V = dyn_cast<VarDecl>(&D);
+    if (F && F->getBuiltinID() >= Builtin::FirstTSBuiltin &&
+        !isListed(F->getName().rsplit('_').second,
+                  " dmb dsb isb lfence mfence nop pause sfence wfe wfi "))
+      return reject("the intrinsic '" + F->getName() + "'", E->getLocation());
     if (F && F->isMultiVersion())
       return reject("a function with several versions", E->getLocation());
     if (F && isAlias(*F) && isNamed(F->getName()))
@@ -171,6 +228,21 @@ private:
         Block && !E.getType()->isVoidType() &&
         !isa<Expr>(Block->getSubStmt()->body_back()))
       return "a statement expression that does not end with its value";
+    if (const auto *Block = dyn_cast<StmtExpr>(&E);
+        Block && E.getType()->isPointerType())
+      if (const Expr *Array =
+              getDecayedArray(cast<Expr>(Block->getSubStmt()->body_back()));
+          Array && variableOf(Array) && variableOf(Array)->hasLocalStorage())
+        return "a statement expression that yields a local array";
+    if (const auto *B = dyn_cast<BinaryOperator>(&E);
+        B && B->isAssignmentOp() && E.getType()->isRecordType() &&
+        isInUnion(B->getLHS()) && isInUnion(B->getRHS()) &&
+        selectionOf(B->getLHS()).Field !=
+            selectionOf(B->getRHS()->IgnoreParenImpCasts()).Field)
+      return "an assignment of structs that may overlap in a union";
+    if (const auto *B = dyn_cast<BinaryOperator>(&E);
+        B && B->hasStoredFPFeatures() && B->getType()->isFloatingType())
+      return "a floating-point pragma";
     if (const auto *Next = dyn_cast<VAArgExpr>(&E);
         Next && HasEffect(Next->getSubExpr()))
       return "a side effect in the list of va_arg";
@@ -248,6 +320,7 @@ private:
   ASTContext &Context;
   llvm::DenseSet<QualType> Types;
   llvm::DenseSet<const Decl *> Declared, Named;
+  bool HasTailCall = false; ///< In the current function.
 };
 
 } // namespace

@@ -76,16 +76,22 @@ std::string findTargetDependence(const Task &T) {
 }
 
 std::vector<std::string> programFlags(const Task &T) {
-  if (!isCrossCompiled(T.Flags))
-    return T.Flags;
-  std::vector<std::string> Flags =
-      selectFlags(T.Flags, "-std=* -ansi -f* -cl-* -Wno-* -Q*");
+  // Round each operation to its type, as the provers do. The x87 unit would
+  // compute with excess precision.
+  std::vector<std::string> Flags = {"-ffp-contract=off"};
+  if (T.Is32 && targetOfFlags({}).isX86() && findEmulator(T).empty())
+    Flags.push_back("-msse2");
+  if (!isCrossCompiled(T.Flags)) {
+    append_range(Flags, T.Flags);
+    return Flags;
+  }
+  append_range(Flags,
+               selectFlags(T.Flags, "-std=* -ansi -f* -cl-* -Wno-* -Q*"));
   append_range(Flags, harnessFlags(T));
   if (!findEmulator(T).empty())
     return Flags;
-  // The x87 unit would compute with excess precision.
   Flags.insert(Flags.end(),
-               {"-msse2", "-fPIE", "-ffunction-sections", "-fdata-sections"});
+               {"-fPIE", "-ffunction-sections", "-fdata-sections"});
   if (is_contained(T.DataModelDeviations, AlignedToEight))
     Flags.push_back("-malign-double");
   return Flags;

@@ -1,11 +1,13 @@
 //===- Confirm.cpp - Confirming alarms by replay --------------------------===//
 
 #include "driver/portfolio/Confirm.h"
+#include "automaton/Embedded.h"
 #include "driver/portfolio/CrossCheck.h"
 #include "driver/portfolio/Models.h"
 #include "driver/support/Cache.h"
 #include "driver/support/Limits.h"
 #include "harness/api/Names.h"
+#include "shared/LibraryTable.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include <set>
@@ -93,13 +95,12 @@ bool dependsOnUnreplayableChoices(const Answer &A, const InstrumentedProgram &P,
 /// Returns true if the violation in \p R may need time to stand still, which
 /// the models of clocks allow.
 bool mayNeedStoppedClock(const Replayed &R, const InstrumentedProgram &P) {
+  static const LibraryTable Library(EmbeddedLibrary);
   std::set<uint64_t> Readers;
   bool Rereads = false, HasSlept = false, MeasuresSleep = false;
   for (const Step &S : R.Steps) {
     HasSlept |= !Readers.empty() && api::matches(S.Where.Within, "*sleep");
-    if (!api::matches(S.Where.Within,
-                      "time times clock clock_gettime gettimeofday "
-                      "timespec_get getrusage ftime"))
+    if (!is_contained(Library.getTraits(S.Where.Within), Trait::ReadsClock))
       continue;
     Rereads |= !Readers.insert(S.Where.Line).second;
     MeasuresSleep |= HasSlept;

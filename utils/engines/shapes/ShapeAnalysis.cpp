@@ -67,9 +67,11 @@ static void enterMain(Path &Exec, const FunctionDecl &Main) {
   // The pointers in argv take less than 2 GiB in total, which bounds argc.
   constexpr Int MaxArguments = 1 << 28;
   const LinearExpr Count = Exec.fresh({1, MaxArguments});
-  enter(Exec, Main,
-        {Value::number(Count), makeArgv(Exec, Count),
-         makeArgv(Exec, Exec.fresh({0, MaxArguments}))},
+  const Value Arguments = makeArgv(Exec, Count),
+              Environment = makeArgv(Exec, Exec.fresh({0, MaxArguments}));
+  // The contract of getenv() does not read this array.
+  Exec.S.edit(Environment.To).IsReadOnly = true;
+  enter(Exec, Main, {Value::number(Count), Arguments, Environment},
         {Context.IntTy, ArgvType, ArgvType});
 }
 

@@ -83,8 +83,9 @@ int getc(FILE *f) { return GET(f); }
 int getchar(void) { return GET(stdin); }
 int ungetc(int c, FILE *f) {
   source *s = OPEN(f);
-  if (c == EOF || s->__model_taken <= -(1L << 29) || MAYBE())
+  if (c == EOF || MAYBE())
     return EOF;
+  REQUIRE(s->__model_taken > -(1L << 29));
   s->__model_taken--;
   return (unsigned char)c;
 }

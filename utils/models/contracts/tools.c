@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <limits.h>
 #include <locale.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -122,7 +123,8 @@ static char *next_argument(int count, char *const argv[]) {
   __shape_length(argv[0]);
   optarg = 0;
   optopt = __VERIFIER_nondet_int();
-  if (optind == count || !letters_left || MAYBE()) {
+  (void)ferror(stderr); /* It may get a message. */
+  if ((optind == count && !word) || !letters_left || MAYBE()) {
     index_before = optind = (int)__shape_between(1, count);
     return 0;
   }

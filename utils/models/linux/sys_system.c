@@ -133,8 +133,8 @@ int __sched_cpucount(size_t size, const cpu_set_t *set) {
   return (void)*set, (int)__model_within(0, (long)size * 8);
 }
 STATUS(sched_rr_get_interval, pid_t process, struct timespec *to)
-cpu_set_t *__sched_cpualloc(size_t count) { return __model_block((count + 63) / 64 * 8); }
-void __sched_cpufree(cpu_set_t *set) {}
+cpu_set_t *__sched_cpualloc(size_t count) { return malloc((count + 63) / 64 * 8); }
+void __sched_cpufree(cpu_set_t *set) { free(set); }
 STATUS(setns, int file, int kind)
 STATUS(unshare, int flags)
 

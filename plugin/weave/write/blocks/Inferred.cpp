@@ -1,5 +1,6 @@
 //===- Inferred.cpp - Assertions of inferred facts ------------------------===//
 
+#include "analysis/value/StackUsage.h"
 #include "support/Convert.h"
 #include "weave/discharge/InferredFacts.h"
 #include "weave/ghost/AssignedFlags.h"
@@ -68,6 +69,31 @@ Code expandLEAK_FREE(Firing &F, const CExpr &) {
   F.Unit.Shared.line(
       c::statements("extern int __lsan_do_recoverable_leak_check(void);"));
   return c::parens("!__lsan_do_recoverable_leak_check()");
+}
+
+Code expandRACE_FREE(Firing &F, const CExpr &Call) {
+  if (F.Unit.Inferred->Racy->count(F.S.E->Op.Node))
+    return "1";
+  // Announce the access early, and see whether ThreadSanitizer reports it.
+  F.Unit.Shared.line(c::statements(
+      "extern void __tsan_read_range(void *, unsigned long), "
+      "__tsan_write_range(void *, unsigned long); "
+      "static __thread int __transver_raced; "
+      "__attribute__((disable_sanitizer_instrumentation)) "
+      "void __tsan_on_report(void *report) { __transver_raced = !!report; }"));
+  return c::parens(
+      c::quote("__transver_raced = 0, (($2) ? __tsan_write_range : "
+               "__tsan_read_range)((void *)($0), $1), !__transver_raced",
+               F.expression(*Call.Operands[1]), F.expression(*Call.Operands[2]),
+               F.expression(*Call.Operands[3])));
+}
+
+Code expandFRAME_BOUND(Firing &F, const CExpr &) {
+  return estimateFrame(F.Program.F, &F.Unit.Inferred->Known).Upper;
+}
+
+Code expandSTACK_BOUND(Firing &F, const CExpr &) {
+  return *F.Unit.Inferred->StackBytes;
 }
 
 Code expandREACHABLE(Firing &F, const CExpr &) {

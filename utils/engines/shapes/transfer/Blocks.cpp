@@ -289,6 +289,10 @@ void fill(Path &Exec, const ElementRange &Span, Written Data,
           bool HasValue = true) {
   const Node &Obj = Exec.S[Span.Obj];
   const Type *const T = Obj.T;
+  // Copies of an immortal string are not updated.
+  if (!Exec.require(HasValue || Obj.Lifetime != Storage::Immortal,
+                    "an argument may become uninitialized"))
+    return;
   // A partly written last element keeps some of its old bytes.
   Data.IsSure &= Span.IsExact && HasValue;
   if (Obj.K == Node::Array)

@@ -49,7 +49,9 @@ Value nextArgument(Path &Exec, Value List, const Type *T) {
   const NodeId Cell = vaListCell(Exec, std::move(List));
   Value Next = Exec.S[Cell].V;
   const NodeId Argument = takeArgument(Exec, Next);
-  if (Exec.isOver())
+  if (Exec.isOver() ||
+      !Exec.require(Exec.S[Argument].K == Node::Cell || Exec.S[Argument].T == T,
+                    "a variadic argument has another type"))
     return Value::any();
   Exec.S.edit(Cell).V = std::move(Next);
   return load(Exec, Value::pointer(Argument), T);

@@ -1,0 +1,101 @@
+//===- CBMCFeatures.cpp - Which workarounds a program needs ---------------===//
+
+#include "passes/lower/CBMCFeatures.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "support/ast/Visitor.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+struct FeatureFinder : Visitor, CBMCFeatures {
+  const Expr *Freed = nullptr; ///< The argument of the latest free().
+
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    MovesBackward |= E->getType()->isPointerType() && E->isDecrementOp();
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->getType()->isPointerType() &&
+        (E->isAdditiveOp() || E->isCompoundAssignmentOp()))
+      MovesBackward |= E->getOpcode() == BO_Sub ||
+                       E->getOpcode() == BO_SubAssign ||
+                       mayBeNegative(E->getRHS());
+    return true;
+  }
+  bool VisitStmt(Stmt *S) override {
+    if (const auto *U = dyn_cast<UnaryOperator>(S);
+        U && U->getOpcode() == UO_AddrOf)
+      if (const auto *Element =
+              dyn_cast<ArraySubscriptExpr>(U->getSubExpr()->IgnoreParens()))
+        MovesBackward |= mayBeNegative(Element->getIdx());
+    return true;
+  }
+  /// An unsigned offset is negative in effect if it wraps around, as in `n -
+  /// 1`.
+  static bool mayBeNegative(const Expr *E) {
+    E = E->IgnoreParenImpCasts();
+    return !isa<IntegerLiteral>(E) &&
+           (E->getType()->isSignedIntegerType() || isa<BinaryOperator>(E));
+  }
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
+  }
+  /// Records that an object of type \p T may be read with another type.
+  void expose(QualType T) {
+    const Type *Element = T->getBaseElementTypeUnsafe();
+    ReadsFloatBits |= Element->isFloatingType();
+    ReadsLongDoubleBits |=
+        Element->isSpecificBuiltinType(BuiltinType::LongDouble);
+    if (const RecordDecl *Record = Element->getAsRecordDecl())
+      for (const FieldDecl *F : Record->fields())
+        expose(F->getType());
+  }
+  bool VisitMemberExpr(MemberExpr *E) override {
+    if (const auto *Record =
+            dyn_cast<RecordDecl>(E->getMemberDecl()->getDeclContext());
+        Record && Record->isUnion())
+      for (const FieldDecl *F : Record->fields())
+        expose(F->getType());
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *E) override {
+    if (const FunctionDecl *F = E->getDirectCallee();
+        F && E->getNumArgs() && freedArgument(*F) == 0)
+      Freed = E->getArg(0);
+    return true;
+  }
+  bool VisitCastExpr(CastExpr *E) override {
+    const QualType From = E->getSubExpr()->getType()->getPointeeType();
+    if (E->getCastKind() == CK_BitCast && !From.isNull() &&
+        !From->isVoidType() && E != Freed) {
+      expose(From);
+      expose(E->getType()->getPointeeType());
+    }
+    const auto *Moved =
+        dyn_cast<BinaryOperator>(E->getSubExpr()->IgnoreParenCasts());
+    HasContainerOf |= Moved && Moved->getOpcode() == BO_Sub &&
+                      E->getCastKind() == CK_BitCast &&
+                      E->getType()->isPointerType() &&
+                      E->getType()->getPointeeType()->isRecordType();
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    const IdentifierInfo *Name = E->getDecl()->getIdentifier();
+    ReadsFloatBits |= Name && (Name->getName().contains("signbit") ||
+                               Name->getName().contains("copysign"));
+    return true;
+  }
+};
+
+} // namespace
+
+CBMCFeatures findCBMCFeatures(ASTContext &Context) {
+  FeatureFinder Finder;
+  Finder.TraverseDecl(Context.getTranslationUnitDecl());
+  return Finder;
+}
+
+} // namespace transver
