@@ -22,6 +22,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "cfa/Builder.h"
+#include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace clang;
@@ -230,19 +231,8 @@ LoopFinder::Region LoopFinder::chooseHeads(const Region &Component) {
       if (hasBackEdge(Loop, Tag))
         Outermost = Loop;
     }
-    if (Outermost == LoopForest::NoLoop)
-      continue;
-    // The head of a loop statement must not also stand for a cycle around it,
-    // to which its ranking function does not apply.
-    if (Entry == Forest.Loops[Outermost].Head)
-      for (LocationId L : Component) {
-        unsigned Loop = G.Locations[L].Label ? Forest.Innermost[L] : Outermost;
-        while (Loop != Outermost && Loop != LoopForest::NoLoop)
-          Loop = Forest.Loops[Loop].Parent;
-        if (Loop != Outermost)
-          return {L};
-      }
-    return {Forest.Loops[Outermost].Head};
+    if (Outermost != LoopForest::NoLoop)
+      return {Forest.Loops[Outermost].Head};
   }
 
   if (Dispatch != NoLocation && TagOf[Dispatch] == Tag) {
@@ -261,6 +251,14 @@ LoopFinder::Region LoopFinder::chooseHeads(const Region &Component) {
         (!G.Locations[Best].Label || Loc.Where < G.Locations[Best].Where))
       Best = Entry;
   }
+  // The head of a loop statement must not also stand for a cycle around it, to
+  // which its ranking function does not apply.
+  if (const Stmt *Loop = G.Locations[Best].Loop)
+    for (LocationId L : Component)
+      if (G.Locations[L].Label &&
+          !Context.getSourceManager().isPointWithin(
+              G.Locations[L].Where, Loop->getBeginLoc(), Loop->getEndLoc()))
+        return {L};
   return {Best};
 }
 

@@ -167,9 +167,6 @@ Program::Program(ASTContext &Context, bool IsAbstract)
     return llvm::any_of(Call->arguments(), mayCarryFunction) &&
            calleesOf(*Call).MayBeUnknown;
   });
-  // Unknown code may call exit().
-  if (CallsUnknownCode && functionNamed(RunHandlersFunction, Context))
-    refuse("exit handlers and unknown functions", {});
   ForgesPointers |= !IsAbstract && findAddressDependence(Context);
 }
 
@@ -322,6 +319,10 @@ void Program::scanReference(const DeclRefExpr &Ref) {
     ImportsFunctions |= F->getReturnType()->isVoidPointerType() ||
                         F->getReturnType()->isFunctionPointerType();
   }
+  if ((Graph.nodeOf(*F) == Graph.externalNode() || F->isNoReturn()) &&
+      !has(F->getName(), External::NoReturn) &&
+      functionNamed(RunHandlersFunction, Context))
+    refuse("a function that may run the exit handlers", Ref.getLocation());
   if (Graph.isFunction(Graph.nodeOf(*F)) ||
       hasSignificantAsmLabel(*F->getMostRecentDecl()))
     refuse("an alias", Ref.getLocation());
