@@ -31,11 +31,14 @@ REPORTS = [
 OPTIONS = "symbolize=0:allocator_may_return_null=1:detect_stack_use_after_return=1:hard_rss_limit_mb=2000"
 
 
-def run_sandboxed(program, seconds, text="", arguments=()):
-    """Runs a program in an empty directory, without network or write access. Returns None on timeout."""
+def run_sandboxed(program, seconds, text="", arguments=(), needs="/usr"):
+    """Runs a program in an empty directory, without network or write access. Returns None on timeout.
+
+    The directory `needs` stays visible even if it is below /tmp."""
     environment = dict(os.environ, ASAN_OPTIONS=OPTIONS, MSAN_OPTIONS="symbolize=0", UBSAN_OPTIONS="symbolize=0",
                        TSAN_OPTIONS="symbolize=0:halt_on_error=1")
     return harness.run(["bwrap", "--ro-bind", "/", "/", "--dev", "/dev", "--proc", "/proc", "--tmpfs", "/tmp",
+                        "--ro-bind", needs, needs,
                         "--ro-bind", program, "/tmp/program", "--chdir", "/tmp", "--unshare-all", "--die-with-parent",
                         "sh", "-c", 'ulimit -s 8192; ulimit -f 200000; exec ./program "$@" >/dev/null', "sh", *arguments],
                        seconds, env=environment, stdin=None, input=text.encode())

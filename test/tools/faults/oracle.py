@@ -24,7 +24,7 @@ PRELUDE = """void runner_probe(int, long long), runner_pause(void);
 """
 
 
-def expand(text, probe=lambda index, value: None, pause=None):
+def expand(text, probe="(void)({1})".format, pause=None):
     """Replaces each PROBE by probe(index, operand) and each PAUSE by the format `pause`. None stands for no operation."""
     indices = itertools.count()
     return MARKER.sub(lambda match: (probe(next(indices), match[2]) if match[1] == "PROBE"
@@ -106,7 +106,7 @@ class Oracle:
             return [False] * len(texts)
         compiler = [self.tools.transver.with_name("transver-cc"), "--property", "termination"]
         program = self.build(compiler, [expand(text) for text in texts], flags, folder, 0)
-        done = provers.run_sandboxed(program, 300, arguments=itertools.chain(*pairs))
+        done = provers.run_sandboxed(program, 300, arguments=itertools.chain(*pairs), needs=self.tools.plugin.parent)
         if done is None:
             raise harness.Skip("does not run")
         return ["ERROR: TransVer: infinite" in log for log in done.err.split("\n@end ")[:len(texts)]]

@@ -9,6 +9,7 @@ from . import mutation, oracle
 SEQUENTIAL = ["none", "shapes", "cbmc", "invariants", "ranking", "slice", "explore", "states", "preconditions"]
 PROVERS = SEQUENTIAL + ["sequentialize"]
 FLAGS = {"-fwrapv": 0.35, "-funsigned-char": 0.2, "-m32": 0.2, "-fshort-enums": 0.05}
+SCHEDULES = [(0, 0), (0, 1), (1, 0), (1, 1)]  # The inputs of a program with threads select its pauses.
 # A sanitizer enlarges stack frames, so its stack overflow need not be the program's.
 UNUSABLE = (None, "crash", "stack-overflow")
 
@@ -49,7 +50,7 @@ def planted(text, extremes, count, draw):
 
 def explore(template, judge, flags, draw, folder):
     """Executes random variants, and then the neighbors of some that run cleanly. Returns {variant: Observation}."""
-    inputs = [(0, 0), (0, 1), (1, 0), (1, 1)] if template.sanitizer == "thread" else oracle.PAIRS
+    inputs = SCHEDULES if "pthread_create" in template.text else oracle.PAIRS
     if template.may_hang:
         inputs = [pair for pair in inputs if -1 <= pair[1] <= 3]
     seen, variants = {}, [template.choose(draw) for _ in range(16)]
@@ -62,7 +63,7 @@ def explore(template, judge, flags, draw, folder):
                                      max_blocks=20_000 if template.may_hang else 5_000)
         except harness.Skip as why:
             raise harness.Fail(f"the template {template.name} {why}")
-        seen.update(zip(variants, judge.observe(program, inputs, finds_leaks=template.sanitizer == "address")))
+        seen.update(zip(variants, judge.observe(program, inputs, finds_leaks=inputs is not SCHEDULES and template.sanitizer == "address")))
         best = sorted(seen, key=lambda each: (bool(seen[each].violated), template.may_hang and bool(seen[each].unfinished)))
         neighbors = [template.neighbors(each, draw) for each in best[:6]]
         variants = [each for group in neighbors for each in draw.sample(group, min(20, len(group)))][:64]
