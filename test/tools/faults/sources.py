@@ -30,22 +30,27 @@ def choose_flags(draw, allowed):
     return tuple(flag for flag, chance in FLAGS.items() if draw.random() < chance and flag in allowed)
 
 
-def plant(text, probe, value):
-    """Returns the program with an error where the operand of one probe has the value."""
+def plant(text, probe, value, step):
+    """Returns the program with an error where the operand of one probe has the value, or one beyond it in the direction `step`."""
     literal = "(-9223372036854775807LL - 1)" if value == -2**63 else f"{value}LL"
     indices = itertools.count()
     return "void reach_error();\n" + oracle.MARKER.sub(
-        lambda match: f"(long long)({match[2]}) == {literal} ? reach_error() : (void)0"
+        lambda match: f"(long long)({match[2]}) {'<=' if step < 0 else '>='} {literal} ? reach_error() : (void)0"
         if match[1] == "PROBE" and next(indices) == probe else match[0], text)
 
 
-def planted(text, extremes, count, draw):
-    """Yields errors at the extreme values of probes. The correct program tests for the next value beyond."""
-    # A constant is both extremes.
-    distinct = list({each[:2]: each for each in extremes}.values())
-    for probe, value, failing, step in draw.sample(distinct, min(count, len(distinct))):
-        if -2**63 <= value + step < 2**63:
-            yield plant(text, probe, value + step), plant(text, probe, value), "unreach-call", failing
+def planted(text, extremes, count, draw, neighbors=()):
+    """Yields errors at the extreme values of probes. The correct program tests for the next value beyond.
+
+    `neighbors` has the texts and extremes of similar programs. Those that reach this next value are faulty too."""
+    for probe, value, failing, step in draw.sample(list(extremes), min(count, len(extremes))):
+        if not -2**63 <= value + step < 2**63:
+            continue
+        correct = plant(text, probe, value + step, step)
+        yield correct, plant(text, probe, value, step), "unreach-call", failing
+        for other, reached in neighbors:
+            yield from ((correct, plant(other, probe, value + step, step), "unreach-call", each[2]) for each in reached
+                        if each[0] == probe and each[3] == step and (each[1] - value) * step > 0)
 
 
 def explore(template, judge, flags, draw, folder):
@@ -82,7 +87,8 @@ def from_template(template, judge, allowed, draw, folder):
     found = [(texts[good], texts[bad], seen[bad].violated, seen[bad].failing) for good, bad in edges
              if seen[bad].violated not in (*UNUSABLE, seen[good].violated)]
     for each in clean:
-        found += planted(texts[each], seen[each].extremes, 2, draw)
+        neighbors = [(texts[other], seen[other].extremes) for good, other in edges if good == each and other in clean]
+        found += planted(texts[each], seen[each].extremes, 2 + len(neighbors) // 2, draw, neighbors)
     if template.may_hang:
         # Without a sanitizer, an execution continues after an overflow.
         suspect = {each: run.failing if run.violated == "no-overflow" else run.unfinished for each, run in seen.items()}
