@@ -195,7 +195,7 @@ public:
       const WriteSet *Left = effectOf(B->getLHS());
       if ((Left && (B->getRHS()->HasSideEffects(Context) ||
                     readsModified(B->getRHS(), *Left))) ||
-          (writesShared(B->getLHS()) && hasCall(B->getRHS())))
+          (writesShared(B->getLHS()) && containsNode<CallExpr>(B->getRHS())))
         add(B, EvalOrderHazard::Assignment);
     } else if (B->isAssignmentOp()) {
       if (const WriteSet *Right = effectOf(B->getRHS());
@@ -234,21 +234,13 @@ public:
 private:
   /// Returns true if \p E itself assigns an object that a callee can access.
   bool writesShared(const Expr *E) const {
-    bool Writes = false;
-    forEachIn(E, [&](const Stmt *S) {
-      if (const Expr *Target = targetOf(S)) {
-        const VarDecl *V = variableOf(Target);
-        Writes |= !V || (!compat::startsWith(V->getName(), "__transver_") &&
-                         (V->hasGlobalStorage() ||
-                          Unit.isAddressTaken(V->getCanonicalDecl())));
-      }
+    return anyIn(E, [&](const Stmt *S) {
+      const VarDecl *V = targetOf(S) ? variableOf(targetOf(S)) : nullptr;
+      return V ? !compat::startsWith(V->getName(), "__transver_") &&
+                     (V->hasGlobalStorage() ||
+                      Unit.isAddressTaken(V->getCanonicalDecl()))
+               : targetOf(S) != nullptr;
     });
-    return Writes;
-  }
-  static bool hasCall(const Expr *E) {
-    bool Calls = false;
-    forEachIn(E, [&](const Stmt *S) { Calls |= isa<CallExpr>(S); });
-    return Calls;
   }
 
   void add(const Expr *E, EvalOrderHazard::Kind K) {

@@ -275,7 +275,7 @@ public:
   /// non-character scalar variable that no string of a caller can be in.
   void write(const Expr *LValue) {
     if (const VarDecl *Whole = variableOf(LValue);
-        Whole && !isAlias(*Whole) &&
+        Whole && (Unit.isWholeProgram() || !Whole->isExternallyVisible()) &&
         !Unit.isAddressTaken(Whole->getCanonicalDecl()))
       Unaddressed.insert(Whole->getCanonicalDecl());
     const VarDecl *V = namedVariable(LValue);
@@ -299,6 +299,7 @@ public:
   }
   bool VisitVarDecl(VarDecl *V) override { // A cleanup may do anything.
     IsOpen |= cleanupOf(*V) != nullptr;
+    HasAlias |= isAlias(*V) || V->hasAttr<AsmLabelAttr>();
     return true;
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
@@ -323,7 +324,8 @@ public:
   /// The functions whose own bodies may free or write memory.
   std::vector<CallGraph::Node> Releases, Writes;
   llvm::DenseSet<const VarDecl *> Unaddressed;
-  bool IsOpen = false, HasHandlers = false, KeepsBuffers = false;
+  bool IsOpen = false, HasHandlers = false, HasAlias = false,
+       KeepsBuffers = false;
 
 private:
   void mark(std::vector<CallGraph::Node> &Nodes) const {
@@ -350,7 +352,8 @@ MemoryRules memoryRulesOf(UnitCFAs &Unit) {
   MemoryReader Read(Unit);
   Read.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   MemoryRules Rules;
-  Rules.Unaddressed = std::move(Read.Unaddressed);
+  if (!Read.HasAlias)
+    Rules.Unaddressed = std::move(Read.Unaddressed);
   Rules.KeepsBuffers = Read.KeepsBuffers;
   Rules.MayFree = Graph.declarationsIn(Graph.reaching(Read.Releases));
   Rules.MayWrite = Graph.declarationsIn(Graph.reaching(Read.Writes));

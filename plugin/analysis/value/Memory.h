@@ -2,9 +2,8 @@
 //
 // The flow-insensitive facts that the buffer-bounds analysis (BufferBounds.h)
 // needs about a whole unit: which calls may free or write memory, and whether
-// the library
-// retains pointers to buffers. The effects of functions are over-approximated
-// and propagated over the call graph.
+// the library retains pointers to buffers. The effects of functions are
+// over-approximated and propagated over the call graph.
 //
 //===----------------------------------------------------------------------===//
 

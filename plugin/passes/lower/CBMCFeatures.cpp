@@ -33,8 +33,7 @@ struct FeatureFinder : Visitor, CBMCFeatures {
         MovesBackward |= mayBeNegative(Element->getIdx());
     return true;
   }
-  /// An unsigned offset is negative in effect if it wraps around, as in `n -
-  /// 1`.
+  /// An unsigned offset such as `n - 1` is negative in effect if it wraps.
   static bool mayBeNegative(const Expr *E) {
     E = E->IgnoreParenImpCasts();
     return !isa<IntegerLiteral>(E) &&

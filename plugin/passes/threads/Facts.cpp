@@ -99,9 +99,7 @@ unsigned iterationBoundOf(const Stmt &S, const FunctionDecl &F) {
                ? int64_t(Value.Val.getInt().getLimitedValue(INT32_MAX))
                : INT32_MAX;
   };
-  bool HasLabel = false;
-  forEachIn(&S, [&](const Stmt *Each) { HasLabel |= isa<LabelStmt>(Each); });
-  if (HasLabel)
+  if (containsNode<LabelStmt>(&S))
     return Plan::Many;
   if (const auto *Do = dyn_cast<DoStmt>(&S))
     return Number(Do->getCond()) ? Plan::Many : 1;

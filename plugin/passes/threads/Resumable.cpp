@@ -433,10 +433,8 @@ private:
       EmitTest("if (!($0)) break;");
     block(Body);
     // A check in the body must also see what other threads did during the wait.
-    bool HasCheck = false;
-    forEachIn(Waits ? Body : nullptr,
-              [&](const Stmt *Each) { HasCheck |= !markOf(Each).empty(); });
-    if (HasCheck) {
+    if (Waits &&
+        anyIn(Body, [](const Stmt *Each) { return !markOf(Each).empty(); })) {
       EmitTest("if (!($0)) break;");
       block(Body);
     }

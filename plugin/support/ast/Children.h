@@ -68,6 +68,19 @@ inline void forEachIn(const clang::Stmt *S,
       S, [&](const clang::Stmt *Child) { return forEachIn(Child, Do), true; });
 }
 
+/// Returns true if S or a descendant satisfies Test. S may be null.
+inline bool anyIn(const clang::Stmt *S,
+                  llvm::function_ref<bool(const clang::Stmt *)> Test) {
+  return S && (Test(S) || !forEachChild(S, [&](const clang::Stmt *Child) {
+                 return !anyIn(Child, Test);
+               }));
+}
+
+/// Returns true if S or a descendant is a node of class T.
+template <typename T> bool containsNode(const clang::Stmt *S) {
+  return anyIn(S, [](const clang::Stmt *Each) { return llvm::isa<T>(Each); });
+}
+
 /// Returns the substatement of the label or case S.
 inline const clang::Stmt *labeledStmt(const clang::Stmt *S) {
   const auto *Label = llvm::dyn_cast<clang::LabelStmt>(S);

@@ -57,12 +57,6 @@ bool isListed(StringRef Name, StringRef List) {
   return List.contains((" " + Name.trim('_') + " ").str());
 }
 
-bool hasNode(const Stmt *S, llvm::function_ref<bool(const Stmt *)> Test) {
-  bool Found = false;
-  forEachIn(S, [&](const Stmt *Each) { Found = Found || Test(Each); });
-  return Found;
-}
-
 /// Returns true if \p S has a `continue` for a loop around it.
 bool continuesOutside(const Stmt *S) {
   return S && !isa<WhileStmt, DoStmt, ForStmt>(S) &&
@@ -82,8 +76,8 @@ bool continuesInHeader(const Stmt &S) {
 /// the address of \p V.
 bool mayEscapeWhileInitialized(const VarDecl &V) {
   return V.hasLocalStorage() && isa_and_nonnull<InitListExpr>(V.getInit()) &&
-         hasNode(V.getInit(), [](const Stmt *S) { return isa<CallExpr>(S); }) &&
-         hasNode(V.getInit(), [&](const Stmt *S) {
+         containsNode<CallExpr>(V.getInit()) &&
+         anyIn(V.getInit(), [&](const Stmt *S) {
            return addressedBy(*S) && variableOf(addressedBy(*S)) == &V;
          });
 }
@@ -123,7 +117,7 @@ public:
       return reject("a constructor with parameters", F->getLocation());
     if (F->doesThisDeclarationHaveABody() &&
         std::exchange(HasTailCall, false) &&
-        hasNode(F->getBody(), [](const Stmt *S) {
+        anyIn(F->getBody(), [](const Stmt *S) {
           const VarDecl *V =
               addressedBy(*S) ? variableOf(addressedBy(*S)) : nullptr;
           return V && V->hasLocalStorage();
@@ -229,7 +223,7 @@ private:
         !isa<Expr>(Block->getSubStmt()->body_back()))
       return "a statement expression that does not end with its value";
     if (const auto *Block = dyn_cast<StmtExpr>(&E);
-        Block && E.getType()->isPointerType())
+        Block && E.getType()->isPointerType() && containsNode<DeclStmt>(Block))
       if (const Expr *Array =
               getDecayedArray(cast<Expr>(Block->getSubStmt()->body_back()));
           Array && variableOf(Array) && variableOf(Array)->hasLocalStorage())
