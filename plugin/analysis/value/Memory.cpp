@@ -10,6 +10,7 @@
 #include "support/Types.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
+#include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/Attr.h"
 

@@ -148,7 +148,7 @@ static bool isWorthRefining(const ShapeResult &Found,
          });
 }
 
-ShapeResult analyzeShapes(ASTContext &Unit, ShapeOptions Opts) {
+ShapeResult analyzeShapes(ASTContext &Unit, const ShapeOptions &Opts) {
   ShapeContext Ctx(Unit, Opts);
   const FunctionDecl *const Main = findMain(Ctx);
   if (!Main)

@@ -66,7 +66,7 @@ struct ShapeOptions {
 
 /// Analyzes Unit, a whole program that includes the models of the library
 /// functions it calls.
-ShapeResult analyzeShapes(clang::ASTContext &Unit, ShapeOptions Opts);
+ShapeResult analyzeShapes(clang::ASTContext &Unit, const ShapeOptions &Opts);
 
 } // namespace transver::shape
 
