@@ -37,7 +37,10 @@ bool isDeterministic(StringRef Name, bool HasInput) {
       Name == "_GLOBAL_OFFSET_TABLE_" || Name == "stdout" || Name == "stderr" ||
       Name == "__stack_chk_fail" || Name.substr(0, 11) == "__transver_")
     return true;
-
+  // Mutexes are deterministic in a single thread. A program that starts threads
+  // is caught by its other pthread calls.
+  if (Name.substr(0, 13) == "pthread_mutex")
+    return !HasInput && !Name.contains("time") && !Name.contains("clock");
   if (!Name.consume_front("__isoc99_"))
     Name.consume_front("__isoc23_");
   static const LibraryTable Library(EmbeddedLibrary);

@@ -41,6 +41,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -88,7 +89,8 @@ static void set_clock(unsigned milliseconds) {
 /* Returns 1 in the child. The parent waits for the child to end and then returns 0. */
 static int fork_run(void) {
   fflush(stdout);
-  pid_t child = fork();
+  /* fork() would update the thread's identity in the C library, so that it no longer owns its mutexes. */
+  pid_t child = (pid_t)syscall(SYS_clone, (long)SIGCHLD, 0L, 0L, 0L, 0L);
   if (child < 0) {
     perror("explore: fork");
     exit(2);
