@@ -162,12 +162,14 @@ static bool needsClangOrder(const Stmt &S) {
     }
   }
   const auto *List = dyn_cast<InitListExpr>(&S);
-  return List && List->getNumInits() > 1 &&
-         (hasOwnNode(List, Assigns) ||
-          (hasOwnNode(List, Calls) &&
-           hasOwnNode(List->getSyntacticForm(), [](const Stmt *Each) {
-             return isa<DesignatedInitExpr>(Each);
-           })));
+  if (!List || List->getNumInits() < 2)
+    return false;
+  if (containsNode<DesignatedInitExpr>(List->getSyntacticForm()))
+    return hasOwnNode(List, Assigns) || hasOwnNode(List, Calls);
+  return hasOwnNode(List, [&](const Stmt *Each) {
+    const VarDecl *V = Assigns(Each) ? variableOf(targetOf(Each)) : nullptr;
+    return V && V->hasLocalStorage();
+  });
 }
 
 /// Returns true if the initializer list of \p V loads from \p V.

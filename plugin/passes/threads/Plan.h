@@ -162,6 +162,11 @@ public:
   bool ObservesLocks =
       false; ///< The program can observe whether a lock is held.
 
+  /// Returns the functions whose address is taken.
+  llvm::ArrayRef<const clang::FunctionDecl *> takenFunctions() const {
+    return Taken.getArrayRef();
+  }
+
 private:
   class Walker;
   /// Records the calls and accesses of \p F's body, or of a file-scope

@@ -30,6 +30,7 @@
 #include "support/ModelCode.h"
 #include "support/Reached.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 
 using namespace clang;
@@ -295,14 +296,20 @@ private:
       if (F->Exits && nameOf(Decl) == "__model_once")
         refuse(Unit, At, "a thread may exit within pthread_once");
     const auto IdentifiesThread = [](const Decl *D) {
-      const auto *V = dyn_cast<VarDecl>(D);
-      return V && V->getTLSKind() && !isModelCode(*V) &&
-             !compat::startsWith(V->getName(), "__transver_");
+      if (const auto *V = dyn_cast<VarDecl>(D))
+        return V->getTLSKind() &&
+               !compat::startsWith(V->getName(), "__transver_");
+      return anyIn(D->getBody(), [](const Stmt *S) {
+        return isa<CallExpr>(S) &&
+               primitiveOf(*cast<CallExpr>(S)) == "pthread_self";
+      });
     };
-    if (AnyThreadExits &&
-        (isReferencedIn(Context, "pthread_self") ||
-         llvm::any_of(reachedFrom(*P.Main->Decl), IdentifiesThread)))
-      refuse(Unit, At, "an exit handler may depend on which thread ends last");
+    for (const FunctionDecl *Handler : P.takenFunctions())
+      if (AnyThreadExits && Handler->getReturnType()->isVoidType() &&
+          Handler->hasBody(Handler) &&
+          llvm::any_of(reachedFrom(*Handler), IdentifiesThread))
+        refuse(Unit, Handler->getLocation(),
+               "an exit handler may depend on which thread ends last");
   }
 
   void writeMain() {
