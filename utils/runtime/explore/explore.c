@@ -89,7 +89,7 @@ static void set_clock(unsigned milliseconds) {
 /* Returns 1 in the child. The parent waits for the child to end and then returns 0. */
 static int fork_run(void) {
   fflush(stdout);
-  /* fork() would update the thread's identity in the C library, so that it no longer owns its mutexes. */
+  /* After fork(), the thread would have a new identity and no longer own its mutexes. */
   pid_t child = (pid_t)syscall(SYS_clone, (long)SIGCHLD, 0L, 0L, 0L, 0L);
   if (child < 0) {
     perror("explore: fork");
