@@ -161,7 +161,9 @@ precompile(plugin-hot clang/AST/ASTContext.h clang/AST/Attr.h clang/AST/ExprCXX.
   clang/Basic/Builtins.h clang/Basic/TargetInfo.h clang/Frontend/CompilerInstance.h llvm/Option/ArgList.h
   llvm/Support/FormatVariadic.h llvm/Support/thread.h deque set
   clang/Lex/Preprocessor.h llvm/ADT/BitVector.h llvm/ADT/SetVector.h llvm/ADT/StringExtras.h llvm/ADT/StringSet.h
-  llvm/Support/JSON.h functional map optional)
+  llvm/Support/JSON.h functional map optional
+  product/Product.h shared/Reported.h support/Library.h support/Types.h support/ast/Children.h support/ast/LValue.h
+  support/ast/Visitor.h support/options/Options.h support/source/Edits.h support/source/TokenBuffer.h)
 
 # Adds a library that is loaded into Clang, with the sources in the remaining arguments.
 function(add_clang_module TARGET)

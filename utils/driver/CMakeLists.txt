@@ -15,7 +15,7 @@ add_custom_command(OUTPUT ${REPORT}
 add_library(driver OBJECT ${DRIVER_SOURCES} ${REPORT})
 add_executable(transver commands/Main.cpp $<TARGET_OBJECTS:driver> $<TARGET_OBJECTS:api> $<TARGET_OBJECTS:automaton>)
 link_llvm_parts(transver support object symbolize)
-precompile(driver ${LLVM_HEADERS})
+precompile(driver ${LLVM_HEADERS} driver/adapters/Engine.h driver/result/Result.h llvm/Object/Binary.h)
 by_folder(driver ${DRIVER_SOURCES})
 optimize_lightly(driver)
 # The driver needs the plugin at run time.

@@ -61,16 +61,28 @@ static void printUnprovedChecks(const PropertyResult &R, StringRef Prefix,
   }
 }
 
-static void printDetails(const PropertyResult &R, unsigned Indent,
-                         raw_ostream &OS, bool IsOverview = false) {
-  if (R.S == IsUnknown && R.Tested.Executions && !IsOverview)
+static void printDetail(const ResultDetail &D, unsigned Indent,
+                        raw_ostream &OS) {
+  OS.indent(Indent) << styled(OS, TextStyle::Bold, D.Label + ": ") << D.Text
+                    << '\n';
+}
+
+static void printOverviewDetails(const PropertyResult &R, unsigned Indent,
+                                 raw_ostream &OS) {
+  for (const ResultDetail &D : R.details())
+    if (D.IsInOverview)
+      printDetail(D, Indent, OS);
+}
+
+static void printOtherDetails(const PropertyResult &R, unsigned Indent,
+                              raw_ostream &OS) {
+  if (R.S == IsUnknown && R.Tested.Executions)
     OS.indent(Indent) << formatv(
         "tested with {0:N} executions, which covered {1:N} edges\n",
         R.Tested.Executions, R.Tested.Edges);
   for (const ResultDetail &D : R.details())
-    if (D.IsInOverview || !IsOverview)
-      OS.indent(Indent) << styled(OS, TextStyle::Bold, D.Label + ": ") << D.Text
-                        << '\n';
+    if (!D.IsInOverview)
+      printDetail(D, Indent, OS);
 }
 
 std::string headline(const PropertyResult &R, bool UsesCompetitionWords) {
@@ -92,7 +104,8 @@ void printResult(const CheckRequest &Request, const PropertyResult &R,
   printText(R.Alarm, OS);
   if (R.S == IsUnknown)
     printUnprovedChecks(R, "  ", /*MaxSites=*/10, OS);
-  printDetails(R, 2, OS);
+  printOverviewDetails(R, 2, OS);
+  printOtherDetails(R, 2, OS);
   if (R.S == IsTrue && !describeExcluded(Request).empty())
     OS << "  not checked: " << describeExcluded(Request) << '\n';
   if (!R.PagePath.empty() && R.PagePath != "-")
@@ -113,7 +126,7 @@ static void printAdvice(const TargetResult &Target) {
     if (!R.NextStep.empty() && (!Closest || Distance(R) < Distance(*Closest)))
       Closest = &R;
   if (Closest)
-    printDetails(*Closest, 0, outs());
+    printOtherDetails(*Closest, 0, outs());
 }
 
 void printSummary(const CheckRequest &Request, const TargetResult &Target) {
@@ -142,7 +155,7 @@ void printSummary(const CheckRequest &Request, const TargetResult &Target) {
            << '\n';
     for (const PropertyResult &R : Row.Properties)
       printPreconditions(R, Width, outs());
-    printDetails(Row.worst(), Width, outs(), /*IsOverview=*/true);
+    printOverviewDetails(Row.worst(), Width, outs());
   }
   for (const std::string &Each : Target.assumptions())
     outs() << Each << '\n';
@@ -210,6 +223,7 @@ void printLibraryBug(const PropertyResult &R) {
   printCalls(R.Alarm.Calls, OS);
   if (!Similar.empty())
     OS << "  similar faults: " << join(Similar, ", ") << '\n';
+  printOverviewDetails(R, 2, OS);
   if (!R.Reproducer.empty())
     OS << "  reproducer: " << R.Reproducer << '\n';
 }
@@ -242,7 +256,7 @@ void FunctionPrinter::print(const TargetResult &F, StringRef Verdict) {
     printFault(Summary, F.Name + ": ", Word, TextStyle::Error);
   else
     outs() << Line << '\n';
-  printDetails(F.worst(), 2, outs(), /*IsOverview=*/true);
+  printOverviewDetails(F.worst(), 2, outs());
 }
 
 /// If a function is unknown, prints how much is proved and how to go on.

@@ -7,8 +7,9 @@
 //
 // To add a field, declare it, and list it in TRANSVER_FIELDS and in details() of
 // Result.cpp. All reports then show it; an overview shows the value of its worst
-// property. Results are made in portfolio/Verdict.cpp (programs),
-// check/Modular.cpp (functions) and check/LibraryCheck.cpp (fuzzed libraries).
+// property. Results are made in portfolio/Verdict.cpp and
+// commands/CheckProgram.cpp (programs), check/Modular.cpp (functions) and
+// check/LibraryCheck.cpp (fuzzed libraries). setUnknown() resets all fields.
 //
 //===----------------------------------------------------------------------===//
 
