@@ -5,6 +5,7 @@
 #include "engines/shapes/abstraction/Fold.h"
 #include "engines/shapes/abstraction/GarbageCollect.h"
 #include "engines/shapes/abstraction/Summarize.h"
+#include "engines/shapes/transfer/Alignment.h"
 #include "engines/shapes/transfer/Memory.h"
 #include "engines/shapes/transfer/Objects.h"
 #include "support/Library.h"
@@ -185,6 +186,7 @@ ShapeResult analyzeShapes(ASTContext &Unit, const ShapeOptions &Opts) {
   for (const StringRef Name : {"scanf", "fscanf", "sscanf"})
     Ctx.Result.Alarms[(MayCall + Name).str()] =
         "unsupported: checking for calls of the scanf family";
+  checkDeclaredAlignments(Ctx);
   if (hasOverflowed())
     Ctx.giveUp("integer overflow in the numeric domain");
   return Ctx.Result;

@@ -2,6 +2,7 @@
 
 #include "engines/shapes/transfer/Evaluate.h"
 #include "cfa/EvaluationOrder.h"
+#include "engines/shapes/transfer/Alignment.h"
 #include "engines/shapes/transfer/Arithmetic.h"
 #include "engines/shapes/transfer/Memory.h"
 #include "engines/shapes/transfer/Objects.h"
@@ -46,6 +47,8 @@ bool decideTrue(Path &Exec, const Value &V, QualType T) {
 
 /// Converts the scalar V from type From to type To.
 Value convert(Path &Exec, Value V, QualType From, QualType To) {
+  if (To->isVoidPointerType() && From->isPointerType())
+    checkAligned(Exec, V, From->getPointeeType());
   if (To->isBooleanType())
     return Value::number(decideTrue(Exec, V, From));
   if (To->isPointerType() && From->isPointerType())
