@@ -29,6 +29,8 @@
 //       Computes in the wrong type. The assignment is spelled out.
 //   _Generic, sizeof(a ? b : c), sizeof(va_list), _Alignof, __builtin_constant_p
 //       Follow other typing rules. Clang's result is substituted.
+//   p = calloc(n, 4); p[1] = -1; p[i] = 1;
+//       Loses the second store. An infeasible store makes the zeros nonconstant.
 //   __c11_atomic_load(p, order)
 //       Is unknown. GCC's __atomic builtin is used instead.
 //
@@ -206,6 +208,8 @@ public:
                                    : rewrite(*Call, anyValue(Call->getType()));
     if (F && has(*F, Trait::Cancels))
       Refused = "thread cancellation";
+    if (mayZeroVariableSize(*Call))
+      hideZeros(*Call);
     // A function without a body never reads its variadic arguments, so they
     // need no explicit promotion.
     if (F && !F->hasBody(Body))
@@ -308,6 +312,35 @@ public:
 private:
   static bool isRange(const DesignatedInitExpr::Designator &D) {
     return D.isArrayRangeDesignator();
+  }
+  /// Returns true if \p Call may be one of calloc() with a variable size.
+  bool mayZeroVariableSize(const CallExpr &Call) const {
+    const FunctionDecl *F = Call.getDirectCallee();
+    return (!F || (!hasOwnBody(*F) && has(*F, Trait::SizedByBoth))) &&
+           Call.getNumArgs() == 2 && Call.getType()->isPointerType() &&
+           isNameable(Call.getType()) &&
+           llvm::all_of(
+               Call.arguments(),
+               [](const Expr *E) { return E->getType()->isIntegerType(); }) &&
+           !llvm::all_of(Call.arguments(), [&](const Expr *E) {
+             return E->isEvaluatable(Context);
+           });
+  }
+  /// CBMC folds the condition, and so still propagates the zeros, whenever it
+  /// knows the size.
+  void hideZeros(const CallExpr &Call) {
+    const auto TypeOf = [&](unsigned I) {
+      return typeName(bare(Call.getArg(I)->getType(), Context), Context);
+    };
+    rewrite(Call,
+            c::quote("({ $0 $1; $2 $3; char *$4 = (char *)$5($1 = ($6), $3 = "
+                     "($7)); if ((unsigned long)($1 | $3) < (unsigned long)($1 "
+                     "| $3) >> 1) *$4 = 1; ($8)$4; })",
+                     TypeOf(0), "__transver_count", TypeOf(1),
+                     "__transver_size", "__transver_zeros",
+                     tokensOf(*Call.getCallee()), tokensOf(*Call.getArg(0)),
+                     tokensOf(*Call.getArg(1)),
+                     typeName(Call.getType(), Context)));
   }
   bool containsVAList(QualType T) const {
     const RecordDecl *Record = T->getBaseElementTypeUnsafe()->getAsRecordDecl();
