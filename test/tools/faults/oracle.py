@@ -17,18 +17,21 @@ SANITIZERS = {"address": provers.ADDRESS + ",null,shift-base", "memory": "memory
 REPORTS = [("reach_error is called", "unreach-call"), ("ThreadSanitizer: data race", "data-race"),
            ("(load of|store to|within) null pointer", "null-dereference"), ("left shift of", "no-overflow"),
            *provers.REPORTS]
-MARKER = re.compile(r"\b(PROBE|PAUSE)\((.*?)\)(?=;)")
+MARKER = re.compile(r"\b(PROBE|PAUSE|INCREMENT)\((.*?)\)(?=;)")
 PRELUDE = """void runner_probe(int, long long), runner_pause(void);
 #define RUNNER_PROBE(index, e) (__builtin_classify_type(e) == 1 ? \\
   runner_probe(index, __builtin_choose_expr(__builtin_classify_type(e) == 1, (e), 0)) : (void)0)
 """
+# What the markers become: {0} is the operand, and {1} the number of a probe.
+FOR_PROVERS = {"PROBE": "(void)({0})", "PAUSE": "(void)0", "INCREMENT": "({0})++"}
+FOR_EXECUTION = {"PROBE": "RUNNER_PROBE({1}, {0})", "PAUSE": "({0}) ? runner_pause() : (void)0",
+                 "INCREMENT": "({{ int runner_old = {0}; runner_pause(); {0} = runner_old + 1; }})"}
+FOR_SAVING = {"PROBE": "(void)({0})", "PAUSE": "PAUSE({0})", "INCREMENT": "INCREMENT({0})"}
 
 
-def expand(text, probe="(void)({1})".format, pause=None):
-    """Replaces each PROBE by probe(index, operand) and each PAUSE by the format `pause`. None stands for no operation."""
+def expand(text, formats=FOR_PROVERS):
     indices = itertools.count()
-    return MARKER.sub(lambda match: (probe(next(indices), match[2]) if match[1] == "PROBE"
-                                     else pause and pause.format(match[2])) or "(void)0", text)
+    return MARKER.sub(lambda match: formats[match[1]].format(match[2], next(indices) if match[1] == "PROBE" else None), text)
 
 
 @dataclasses.dataclass
@@ -55,7 +58,7 @@ class Oracle:
     def build(self, compiler, texts, flags, folder, max_blocks):
         """Builds one executable from programs that define `test`, or from one that defines `main`."""
         source, program = folder / "executed.c", folder / "executed"
-        texts = [expand(text, "RUNNER_PROBE({}, {})".format, "({}) ? runner_pause() : (void)0") for text in texts]
+        texts = [expand(text, FOR_EXECUTION) for text in texts]
         if re.search(r"\bmain\s*\(", texts[0]):
             texts = ["#define main runner_main\n" + texts[0] + "\nstatic void test_0(long long a, long long b) "
                      '{ ((void (*)(int, char **))main)(1, (char *[]){(char[]){"a"}, 0}); }\n']

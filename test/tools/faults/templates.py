@@ -8,6 +8,7 @@ Each file in grammar/ holds templates, which start with `//--- NAME [KEY=VALUE].
     <<name>>        a random line of the rule that starts with `//--- <<name>>`; its first line must end the recursion
     PROBE(e)        a place where an error may be planted that depends on the integer e
     PAUSE(c)        delays this thread in an execution if c holds; provers do not see it
+    INCREMENT(x)    x++, with a delay between its load and its store in an execution
 
 Each seed expands the rules once. A variant then chooses an alternative for each hole. Templates do not say which variants
 are faulty: executions decide that.
