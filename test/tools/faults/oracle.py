@@ -16,6 +16,8 @@ PAIRS = sorted(itertools.product(VALUES, repeat=2), key=lambda pair: max(map(abs
 SANITIZERS = {"address": provers.ADDRESS + ",null,shift-base", "memory": "memory", "thread": "thread"}
 REPORTS = [("reach_error is called", "unreach-call"), ("ThreadSanitizer: data race", "data-race"),
            ("(load of|store to|within) null pointer", "null-dereference"), ("left shift of", "no-overflow"),
+           # If `c <<= 31` overflows int, the sanitizer blames the amount, for the width of c.
+           (r"shift exponent ([12]?\d|3[01]) is too large", "no-overflow"),
            *provers.REPORTS]
 MARKER = re.compile(r"\b(PROBE|PAUSE|INCREMENT)\((.*?)\)(?=;)")
 PRELUDE = """void runner_probe(int, long long), runner_pause(void);

@@ -72,6 +72,20 @@ static std::optional<SanitizerReport> readHeading(StringRef Line,
   return R;
 }
 
+/// If `c <<= 31` overflows int, the sanitizer blames the amount, because it is
+/// told the type of c before the promotion.
+static void correctNarrowShift(SanitizerReport &R) {
+  StringRef Text = R.Message;
+  unsigned Amount = 0;
+  if (!Text.consume_front("shift exponent ") ||
+      Text.consumeInteger(10, Amount) || Amount >= 32 ||
+      Text.contains("_BitInt"))
+    return;
+  R.Fault = "invalid-shift-base";
+  R.Message = "left shift by " + utostr(Amount) +
+              " places cannot be represented in type 'int'";
+}
+
 static void readContinuation(StringRef Line, SanitizerReport &R) {
   if (Line.consume_front("#")) { // #0 0x4f5c2a (/tmp/program+0x4f5c2a)
     const auto [Address, Rest] = getToken(getToken(Line).second);
@@ -87,6 +101,7 @@ static void readContinuation(StringRef Line, SanitizerReport &R) {
       return;
     // It takes a _Bool for an enumeration unless that is spelled `bool`.
     R.Fault = Fault == "invalid-enum-load" ? "invalid-bool-load" : Fault.str();
+    correctNarrowShift(R);
     // Unlike the heading, this line never begins with the program's output.
     if (R.Line)
       R.File = Line.split(' ').second.split(':').first.str();
