@@ -33,6 +33,8 @@ struct ReportedProgram {
   ArrayRef<std::string> PluginArgs;
   const Task &T;
   const reported::Report &Report;
+  /// If not empty, the one of several woven properties that the page shows.
+  StringRef Only;
 };
 
 /// Runs the plugin with the options \p PluginArgs and \p More; returns its output.
@@ -85,7 +87,9 @@ json::Array sources(const ReportedProgram &P, const TemporaryDirectory &Dir,
     PluginArgs.push_back("automaton=" + Nothing);
     Plain = runPlugin(P, PluginArgs, {}, Dir.file("plain.c"));
   }
-  std::string Woven = readTrustedFile(P.T.Program);
+  std::string Woven = P.Only.empty()
+                          ? readTrustedFile(P.T.Program)
+                          : runPlugin(P, P.PluginArgs, {}, Dir.file("shown.c"));
   auto PlainFiles = readMarkedLines(Plain), WovenFiles = readMarkedLines(Woven);
   json::Array Result;
   auto Add = [&](const std::string &File) {
@@ -206,9 +210,11 @@ json::Array automata(ArrayRef<std::string> PluginArgs) {
 
 /// Returns, as JSON, whether the instrumentation of each automaton is sound and
 /// free of false alarms, and which operations could not be instrumented.
-json::Array claims(const reported::Report &Report) {
+json::Array claims(const ReportedProgram &P) {
   json::Array Result;
-  for (const reported::Automaton &A : Report.Automata) {
+  for (const reported::Automaton &A : P.Report.Automata) {
+    if (!P.Only.empty() && A.Name != P.Only)
+      continue;
     json::Array Skipped;
     for (const reported::Operation &O : A.Operations)
       if (O.Outcome == "skipped")
@@ -312,10 +318,25 @@ std::string pageOf(StringRef Body, StringRef Script, json::Value Data) {
 std::string renderPage(const Compilation &Source,
                        const InstrumentedProgram &Program,
                        const TemporaryDirectory &Dir, const PropertyResult &R) {
-  const ReportedProgram P = {Source, Program.PluginArgs, Program.T,
-                             Program.Report};
+  // The fuzzer looks for all default properties in one program.
+  std::vector<std::string> Shown = Program.PluginArgs;
+  if (is_contained(Shown, "property=" + R.Property))
+    erase_if(Shown, [&](StringRef Arg) {
+      return Arg.consume_front("property=") && Arg != R.Property;
+    });
+  const ReportedProgram P = {Source, Shown, Program.T, Program.Report,
+                             Shown == Program.PluginArgs ? StringRef()
+                                                         : R.Property};
   json::Object Result = asJSON(R, /*IsForPage=*/true);
-  json::Array Steps = stepsOf(R.Alarm);
+  json::Array Steps;
+  for (json::Value &Each : stepsOf(R.Alarm)) {
+    const json::Object &Step = *Each.getAsObject();
+    const std::string Automaton = textOf(Step, "automaton");
+    if (textOf(Step, "kind") == "violation" ||
+        (!isModelCode(textOf(Step, "file")) &&
+         (P.Only.empty() || Automaton.empty() || Automaton == P.Only)))
+      Steps.push_back(std::move(Each));
+  }
   std::set<std::string> Mentioned = mentioned(Steps, "file");
   for (const std::string &File : P.Source.Files)
     Mentioned.insert(File);
@@ -332,7 +353,7 @@ std::string renderPage(const Compilation &Source,
       {"seconds", R.Engine.empty() ? "" : seconds(R.Seconds)},
       {"files", rows(P.Source.Files)},
       {"notes", rows(R.noteTexts())},
-      {"claims", claims(P.Report)},
+      {"claims", claims(P)},
       {"traced", !R.Alarm.Trace.empty()},
       {"steps", std::move(Steps)},
       {"sources", sources(P, Dir, Mentioned)},

@@ -22,7 +22,7 @@
 enum { FIRST_STEPS = 1000, LAST_STEPS = 3000, STEP_VALUES = 6 };
 
 struct step {
-  const char *kind, *file, *function, *text;
+  const char *kind, *file, *function, *text, *automaton;
   int line, column;
   unsigned value_count;
   struct value values[STEP_VALUES]; /* for an input: its type and value */
@@ -51,7 +51,7 @@ static struct step *next_step(const char *kind) {
     at = FIRST_STEPS + (at - FIRST_STEPS) % LAST_STEPS;
   s = &steps[at];
   s->kind = kind;
-  s->file = s->function = s->text = 0;
+  s->file = s->function = s->text = s->automaton = 0;
   s->value_count = 0;
   return s;
 }
@@ -98,7 +98,8 @@ static void step_saved(const char *file, int line, int column) {
 }
 
 /* Records that the automaton `assigned` the variable NAME or `entered` the state NAME. */
-static void step_moved(const char *kind, const char *name, const char *file, int line, int column) {
+static void step_moved(const char *automaton, const char *kind, const char *name, const char *file,
+                       int line, int column) {
   struct step *s = next_step(kind);
   if (!s)
     return;
@@ -106,12 +107,17 @@ static void step_moved(const char *kind, const char *name, const char *file, int
   s->line = line;
   s->column = column;
   s->text = name;
+  s->automaton = automaton;
   end_step();
 }
 
 static void add_step(struct text *to, const struct step *s) {
   add(to, "{\"kind\":");
   add_json(to, s->kind);
+  if (s->automaton) {
+    add(to, ",\"automaton\":");
+    add_json(to, s->automaton);
+  }
   if (s->file) {
     add(to, ",");
     add_json_location(to, s->file, s->line, s->column);
