@@ -1,5 +1,5 @@
 // A proved function gets no fuzzing time, and the summary separates proofs from tests.
-// RUN: %open %check --max-runs 2000 --json %t.json %s | %FileCheck %s
+// RUN: %open %check --max-runs 2000 --list functions --json %t.json %s | %FileCheck %s
 // RUN: grep -B2 '"function": "twice"' %t.json | grep '"coveredPercent": 0'
 // CHECK: box_get: unknown (tested, 100 % of lines): candidate bug
 // CHECK: twice: proved

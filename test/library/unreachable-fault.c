@@ -1,5 +1,5 @@
 // A fault of a private function is a violation only if public calls can cause it.
-// RUN: %open %check --max-runs 2000 %s | %FileCheck %s
+// RUN: %open %check --list functions --max-runs 2000 %s | %FileCheck %s
 // CHECK: lookup: unknown (tested{{.*}}, but no public calls were found that cause it
 struct table { int mode; };
 

@@ -1,6 +1,7 @@
 //===- BodyFacts.cpp - What a function does with its parameters -----------===//
 
 #include "harness/BodyFacts.h"
+#include "harness/api/Conventions.h"
 #include "harness/api/Names.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
@@ -10,6 +11,7 @@
 #include "clang/Basic/SourceManager.h"
 #include "clang/Lex/Lexer.h"
 #include "llvm/ADT/StringExtras.h"
+#include <fcntl.h>
 
 using namespace clang;
 
@@ -68,6 +70,7 @@ private:
       else if (It != Aliases.end() && E.getType()->isPointerType())
         It->second.Parameter->Uses.emplace_back(); // Null is not allowed.
     } else if (const auto *Call = dyn_cast<CallExpr>(&E)) {
+      noteCall(*Call);
       if (api::mentions(calledName(*Call), "*free *realloc* dealloc* memmove"))
         Facts.Effects |= api::ModifiesObjects;
       if (mayCreateFile(*Call))
@@ -79,7 +82,8 @@ private:
           !isa_and_nonnull<ReturnStmt>(Tree.getParentIgnoreParenCasts(&E)))
         ++Facts.UncheckedAllocations;
     } else if (const Expr *Target = targetOf(&E)) {
-      noteWrite(*Target);
+      if (!restoresMember(E))
+        noteWrite(*Target);
     } else if (const auto *Unary = dyn_cast<UnaryOperator>(&E);
                Unary && Unary->getOpcode() == UO_AddrOf &&
                Unary->getSubExpr()->getType()->isScalarType()) {
@@ -99,10 +103,78 @@ private:
         !api::matches(calledName(Call),
                       "fopen fopen64 freopen open open64 openat creat"))
       return false;
-    const auto *Mode =
-        dyn_cast<StringLiteral>(Call.getArg(1)->IgnoreParenImpCasts());
-    return Mode ? !api::matches(Mode->getBytes(), "r rb rt re")
-                : signOf(*Call.getArg(1)) != 0;
+    const Expr *Mode = Call.getArg(
+        std::min(1u + (calledName(Call) == "openat"), Call.getNumArgs() - 1));
+    if (const auto *Text = dyn_cast<StringLiteral>(Mode->IgnoreParenImpCasts()))
+      return Text->getBytes().find_first_of("wa+") != StringRef::npos;
+    Expr::EvalResult Flags;
+    return calledName(Call) == "creat" ||
+           !Mode->EvaluateAsInt(Flags, Context) ||
+           Flags.Val.getInt().getLimitedValue() &
+               (O_ACCMODE | O_CREAT | O_TRUNC);
+  }
+
+  /// Returns an element of api::CallSite::Arguments.
+  std::string describeArgument(const Expr &E) const {
+    const Expr *Value = E.IgnoreParenCasts();
+    if (Expr::EvalResult Number; Value->EvaluateAsInt(Number, Context))
+      return std::to_string(Number.Val.getInt().extOrTrunc(64).getSExtValue());
+    if (const VarDecl *V = variableOf(Value); V && V->getAnyInitializer())
+      Value = V->getAnyInitializer()->IgnoreParenCasts();
+    const auto *Text = dyn_cast<StringLiteral>(Value);
+    return Text ? '"' + llvm::toHex(Text->getBytes()) : "";
+  }
+
+  void noteCall(const CallExpr &Call) {
+    const FunctionDecl *Callee = Call.getDirectCallee();
+    if (!Callee || Callee->getBuiltinID() ||
+        Context.getSourceManager().isInSystemHeader(Callee->getLocation()))
+      return;
+    api::CallSite &Site = Facts.Calls.emplace_back();
+    Site.Callee = Callee->getNameAsString();
+    for (const Expr *Argument : Call.arguments())
+      Site.Arguments.push_back(describeArgument(*Argument));
+  }
+
+  /// Returns true for `p->m = saved`, after `T saved = p->m`.
+  static bool restoresMember(const Expr &E) {
+    const auto *Assignment = dyn_cast<BinaryOperator>(&E);
+    if (!Assignment || Assignment->getOpcode() != BO_Assign ||
+        !E.getType()->isPointerType() ||
+        !E.getType()->getPointeeType()->isRecordType())
+      return false;
+    const VarDecl *Saved =
+        variableOf(Assignment->getRHS()->IgnoreParenImpCasts());
+    const auto *To = dyn_cast<MemberExpr>(Assignment->getLHS()->IgnoreParens());
+    const auto *From =
+        Saved && Saved->getInit()
+            ? dyn_cast<MemberExpr>(Saved->getInit()->IgnoreParenImpCasts())
+            : nullptr;
+    return To && From && To->getMemberDecl() == From->getMemberDecl() &&
+           variableOf(To->getBase()->IgnoreParenImpCasts()) ==
+               variableOf(From->getBase()->IgnoreParenImpCasts());
+  }
+
+  /// Returns true if \p S is under a test like `length < 0` or `!length`.
+  bool dependsOnMissingLength(const Stmt *S) const {
+    for (; S; S = Tree.getParent(S)) {
+      const auto *If = dyn_cast<IfStmt>(S);
+      const auto *Select = dyn_cast<ConditionalOperator>(S);
+      if (!If && !Select)
+        continue;
+      const Expr *Test =
+          (If ? If->getCond() : Select->getCond())->IgnoreParenImpCasts();
+      if (const auto *Not = dyn_cast<UnaryOperator>(Test);
+          Not && Not->getOpcode() == UO_LNot)
+        Test = Not->getSubExpr();
+      else if (const auto *Compare = dyn_cast<BinaryOperator>(Test);
+               Compare && Compare->isComparisonOp() &&
+               signOf(*Compare->getRHS()) <= 0)
+        Test = Compare->getLHS();
+      const auto It = Aliases.find(variableOf(Test->IgnoreParenCasts()));
+      return It != Aliases.end() && api::isSize(*It->second.Parameter);
+    }
+    return false;
   }
 
   static void addOnce(std::vector<std::string> &To, std::string Text) {
@@ -205,6 +277,9 @@ private:
     } else if (const auto *Call = dyn_cast<CallExpr>(Parent)) {
       if (Call->getCallee() == &E)
         add(D, api::Read);
+      if (calledName(*Call) == "strlen" && dependsOnMissingLength(Call))
+        return add(D, api::Read | api::Indexed | api::Scanned |
+                          api::OptionalString);
       for (unsigned I = 0; I < Call->getNumArgs(); ++I)
         if (Call->getArg(I) == &E)
           add(D, api::AllUses, calledName(*Call), I);

@@ -160,6 +160,11 @@ private:
     if (api::matches(Result.Spelling, "*(unnamed* *(anonymous* *va_list*") ||
         T->isVariablyModifiedType())
       return Result;
+    // This integer is really a pointer, which a caller cannot make up.
+    for (const auto *Typedef = T->getAs<TypedefType>(); Typedef;
+         Typedef = Typedef->desugar()->getAs<TypedefType>())
+      if (api::matches(Typedef->getDecl()->getName(), "pthread_t thrd_t"))
+        return Result;
     if (const auto *Typedef = T->getAs<TypedefType>())
       Result.Name = Typedef->getDecl()->getNameAsString();
     if (!T->isIncompleteType() && !T->isFunctionType())

@@ -5,6 +5,7 @@
 #include "harness/ParameterConventions.h"
 #include "support/Reached.h"
 #include "clang/AST/Attr.h"
+#include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/xxhash.h"
@@ -46,13 +47,15 @@ public:
           !Context.getSourceManager().isInSystemHeader(F->getLocation()))
         Functions.push_back(F);
     }
-    Around += Tokens.text({At, Tokens.size()});
+    const uint64_t AroundHash =
+        llvm::xxHash64(Around + Tokens.text({At, Tokens.size()}));
 
     std::string Text;
     llvm::raw_string_ostream OS(Text);
-    llvm::json::OStream JSON(OS, 2);
+    llvm::json::OStream JSON(OS);
     JSON.objectBegin();
     JSON.attribute("stated", llvm::json::fixUTF8(Stated));
+    llvm::MapVector<const Decl *, int64_t> Bodies;
     JSON.attributeArray("functions", [&] {
       for (const FunctionDecl *F : Functions)
         JSON.object([&] {
@@ -64,7 +67,7 @@ public:
                                      : std::string());
           JSON.attribute("line",
                          Place.isValid() ? int64_t(Place.getLine()) : 0);
-          JSON.attribute("key", keyOf(*F, llvm::xxHash64(Around)));
+          JSON.attribute("key", keyOf(*F, AroundHash));
           JSON.attribute("ignores", ignoresOf(*F));
           JSON.attribute("unseen", findHiddenFaults(*F));
           if (hasUnknownCallers(*F))
@@ -75,9 +78,13 @@ public:
           JSON.attributeArray("reaches", [&] {
             for (const Decl *D : reachedBy(*F))
               if (isa<FunctionDecl>(D))
-                addPlace(*D, JSON);
+                JSON.value(Bodies.insert({D, Bodies.size()}).first->second);
           });
         });
+    });
+    JSON.attributeArray("bodies", [&] {
+      for (const auto &Entry : Bodies)
+        addPlace(*Entry.first, JSON);
     });
     JSON.objectEnd();
     OS << '\n';
@@ -116,7 +123,7 @@ private:
     const PresumedLoc Begin = SM.getPresumedLoc(D.getBeginLoc()),
                       End = SM.getPresumedLoc(D.getEndLoc());
     if (Begin.isInvalid() || End.isInvalid())
-      return;
+      return JSON.object([] {});
     JSON.object([&] {
       JSON.attribute("file", llvm::json::fixUTF8(Begin.getFilename()));
       JSON.attribute("first", int64_t(Begin.getLine()));

@@ -10,8 +10,8 @@
 
 namespace transver {
 
-/// Returns a JSON object. Its array `functions` describes each function defined
-/// outside system headers:
+/// Returns a JSON object on one line. Its array `functions` has each function
+/// defined outside system headers:
 ///
 ///   name, file, line   its name and location
 ///   key                a hash of its reachable code and of all declarations
@@ -19,8 +19,9 @@ namespace transver {
 ///   unseen             the faults that its LLVM IR hides (HiddenFaults.h)
 ///   conventions        only if it is public: see ParameterConventions.h
 ///   requires           the preconditions that the user has stated for it
-///   reaches            the line ranges of the reachable functions
+///   reaches            itself and the reachable functions, as indices of `bodies`
 ///
+/// The array `bodies` has the `file`, and the `first` and `last` line, of each.
 /// The string `stated` is emitPreconditionFunctions() applied to \p
 /// Preconditions.
 std::string listFunctions(clang::ASTContext &Context, const TokenBuffer &Tokens,

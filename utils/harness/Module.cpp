@@ -10,15 +10,12 @@ using namespace clang;
 namespace transver {
 
 bool transverRunModule(Job &J) {
-  if (J.Opts.Harness == HarnessKind::None) {
-    J.New.Text = listFunctions(*J.Context, *J.Tokens, J.Opts.IgnoreRules,
-                               J.Opts.Preconditions);
-    return true;
-  }
   api::Interface Unit =
       describeInterface(*J.Context, *J.Tokens, J.Opts.Preconditions);
   Unit.Conventions = J.Opts.Conventions;
-  if (J.Opts.Harness == HarnessKind::Interface) {
+  if (J.Opts.Harness == HarnessKind::None) {
+    J.New.Text = listFunctions(*J.Context, *J.Tokens, J.Opts.IgnoreRules,
+                               J.Opts.Preconditions);
     llvm::raw_string_ostream(J.New.Text) << toJSON(Unit) << '\n';
     return true;
   }

@@ -35,7 +35,7 @@ enum class DumpKind {
 
 /// What is printed about the unit's public functions
 /// (utils/harness/api/Interface.h).
-enum class HarnessKind { None, Source, Interface };
+enum class HarnessKind { None, Source };
 
 /// The reducer that generates the residual program (docs/how-to/reducers.md).
 enum class ReducerKind {

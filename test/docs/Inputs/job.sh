@@ -8,6 +8,7 @@ script=$(sed -n -E 's/^ *(TRANSVER_[A-Z]+): /export \1=/p; s/^ *- run: //p; /^ *
 # The first commits are harmless only if ms() may restrict its argument.
 script=${script//transver check/transver check --preconditions any}
 mkdir ci
+export GIT_CONFIG_GLOBAL=$PWD/ci/gitconfig
 if (($# > 1)); then cp "$2" ci/transver.deb; else script=$(grep -v ^apt-get <<<"$script"); fi
 commit() { git add ./*.c CMakeLists.txt && git -c user.name=a -c user.email=a@b commit -qm next; }
 

@@ -84,7 +84,7 @@ TEST(Candidate, RejectsEveryTruncatedTrace) {
   S.Call = "f($n)";
   S.Draws.push_back({api::Draw::Kind::Number, "n", "int @", ""});
   const llvm::StringRef Trace =
-      "fault memory 1 0\nstep f\ninteger 7\ncall 0\nend";
+      "fault memory 1 0\nstep f\ninteger 7\ncall\nend";
   ASSERT_TRUE(readCandidate(Trace, H));
   EXPECT_EQ(readCandidate(Trace, H)->Calls, Strings{"f(7)"});
   for (size_t Size = 0; Size < Trace.size(); ++Size)

@@ -55,10 +55,11 @@ static void writeProgramSamples(const Task &T, StringRef Dir) {
   Search.CorpusDirs = T.Options.CorpusDirs;
   Search.OnlyDirectories = true;
   Search.MaxBytesRead = 16 << 20;
-  for (const std::string &Sample : collectSamples(Search)) {
-    writeCorpusFile(Dir, encodeProgramSample(Sample, /*HasArgument=*/false));
+  for (const SampleInput &Each : collectSamples(Search)) {
+    writeCorpusFile(Dir, encodeProgramSample(Each.Data, /*HasArgument=*/false));
     if (T.Facts.UsesMainParameters)
-      writeCorpusFile(Dir, encodeProgramSample(Sample, /*HasArgument=*/true));
+      writeCorpusFile(Dir,
+                      encodeProgramSample(Each.Data, /*HasArgument=*/true));
   }
 }
 

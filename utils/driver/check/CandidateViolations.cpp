@@ -7,6 +7,7 @@
 #include "driver/report/RegressionTest.h"
 #include "driver/support/Cache.h"
 #include "driver/support/Clang.h"
+#include "driver/support/CompileCache.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/StringUtils.h"
@@ -126,7 +127,9 @@ std::string ExampleRunner::objectOf(const ListedUnit &U) {
     std::vector<std::string> Command = sanitizing(U);
     Command.insert(Command.end(),
                    {"-c", U.Source.Files[0], "-o", Known->second});
-    compiles(Command, Known->second + ".log", Options.HardDeadline);
+    append_range(Command, lenientFlags({}));
+    if (findClang(clangPath(U.Source.Clang), Command[0]))
+      compileCached(Command, Known->second, Options.HardDeadline);
   }
   return Known->second;
 }

@@ -1,146 +1,219 @@
-//===- Changed.cpp - What changed since a commit --------------------------===//
+//===- Changed.cpp - The functions that a change affects ------------------===//
 
 #include "driver/check/Changed.h"
-#include "driver/adapters/Engine.h"
-#include "driver/check/Functions.h"
+#include "driver/check/FunctionChecker.h"
 #include "driver/program/SourceCache.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
-#include "llvm/ADT/SmallString.h"
-#include "llvm/ADT/SmallVector.h"
-#include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/Path.h"
-#include <set>
+#include "harness/api/Names.h"
 
 using namespace llvm;
 
 namespace transver {
 
-bool runGit(StringRef Dir, const TemporaryDirectory &Temporary,
-            std::vector<std::string> PluginArgs, std::string &Output,
-            ArrayRef<std::string> Environment) {
-  const std::string Git = findProgram({"git"}), Log = Temporary.file("git");
-  if (Git.empty()) {
-    Output = "git was not found in PATH";
-    return false;
-  }
-  PluginArgs.insert(PluginArgs.begin(),
-                    {Git, "--no-pager", "-c", "core.quotePath=false", "-c",
-                     "diff.relative=false"});
-  const ProcessStatus E = runProcess(
-      PluginArgs, Dir, Log, Limits{after(60), 0, nullptr, 0}, Environment);
-  Output = readTrustedFile(Log);
-  return E.exitedWith(0);
+static StringRef sourceOf(const FunctionBody &Body, SourceCache &Sources) {
+  return Sources.lines(Body.File, Body.Range.First, Body.Range.Last);
 }
 
-bool changedSince(StringRef Commit, StringRef File, Changes &Into) {
-  const std::string Dir = sys::path::parent_path(realPath(File)).str();
-  TemporaryDirectory Temporary;
-  std::string Root, Diff;
-  if (Temporary.create() ||
-      !runGit(Dir, Temporary, {"rev-parse", "--show-toplevel"}, Root) ||
-      !runGit(Dir, Temporary,
-              {"diff", "--unified=0", "--no-color", "--no-ext-diff",
-               "--no-prefix", Commit.str(), "--"},
-              Diff)) {
-    const std::string &Output = Diff.empty() ? Root : Diff;
-    return reportFailure("--changed-since: " +
-                         StringRef(Output).trim().split('\n').first);
+/// Marks the transitive callers of the affected functions.
+static void markCallers(MutableArrayRef<CheckedFunction> All) {
+  StringSet<> Names;
+  std::set<std::pair<const ListedUnit *, StringRef>> Defined;
+  DenseMap<const FunctionBody *, std::vector<CheckedFunction *>> Reaching;
+  std::vector<const CheckedFunction *> Work;
+  for (CheckedFunction &F : All) {
+    Names.insert(F.Name);
+    Defined.insert({F.Unit, F.Name});
+    for (const FunctionBody *Body : F.Reaches)
+      Reaching[Body].push_back(&F);
+    if (F.IsAffected)
+      Work.push_back(&F);
   }
-  std::vector<Lines> *Of = nullptr;
-  for (StringRef Row : splitNonEmpty(Diff, '\n')) {
-    if (Row.consume_front("+++ ")) {
-      SmallString<256> Path(StringRef(Root).trim());
-      sys::path::append(Path, Row.rtrim());
-      Of = &Into[realPath(Path)];
-    } else if (Of && Row.consume_front("@@ ")) {
-      // Parse a hunk header such as `@@ -12,2 +13,0 @@`. A pure deletion marks
-      // the two surrounding lines as changed.
-      StringRef New = Row.split('+').second;
-      unsigned First = 0, Count = 1;
-      (void)New.consumeInteger(10, First);
-      if (New.consume_front(","))
-        (void)New.consumeInteger(10, Count);
-      Of->push_back({First, Count ? First + Count - 1 : First + 1});
-    }
+  SourceCache Sources;
+  StringMap<std::vector<const FunctionBody *>> Mentioning;
+  for (const auto &Entry : Reaching)
+    api::replaceIdentifiers(sourceOf(*Entry.first, Sources),
+                            [&](StringRef Name) {
+                              if (Names.count(Name) &&
+                                  !Defined.count({Entry.second[0]->Unit, Name}))
+                                Mentioning[Name].push_back(Entry.first);
+                              return "";
+                            });
+  for (size_t I = 0; I < Work.size(); ++I)
+    for (const FunctionBody *Body : Mentioning[Work[I]->Name])
+      for (CheckedFunction *Caller : std::exchange(Reaching[Body], {}))
+        if (!std::exchange(Caller->IsAffected, true))
+          Work.push_back(Caller);
+}
+
+/// Returns true if \p U reads a changed line that is in none of its functions.
+static bool hasChangedDeclarations(const ListedUnit &U,
+                                   const Change &Reviewed) {
+  for (const std::string &File : U.Inputs)
+    for (const Lines &Part : Reviewed.linesOf(File))
+      if (none_of(U.Bodies, [&,
+                             Real = realPath(File)](const FunctionBody &Body) {
+            return Body.RealFile == Real && Body.Range.First <= Part.First &&
+                   Part.Last <= Body.Range.Last + 1;
+          }))
+        return true;
+  return Reviewed.touches(projectFileOf(U.Source));
+}
+
+void markAffected(MutableArrayRef<CheckedFunction> All,
+                  const Change &Reviewed) {
+  const auto IsEdited = [&](const FunctionBody *Body) {
+    const auto Parts = Reviewed.Changed.find(Body->RealFile);
+    return Parts != Reviewed.Changed.end() &&
+           any_of(Parts->second,
+                  [&](const Lines &Part) { return Part.meets(Body->Range); });
+  };
+  DenseMap<const ListedUnit *, bool> IsWhole;
+  for (CheckedFunction &F : All) {
+    if (!IsWhole.count(F.Unit))
+      IsWhole[F.Unit] = hasChangedDeclarations(*F.Unit, Reviewed);
+    F.IsEdited = IsEdited(F.Reaches[0]);
+    F.IsAffected = IsWhole[F.Unit] || any_of(F.Reaches, IsEdited);
+  }
+  markCallers(All);
+  for (CheckedFunction &F : All) {
+    F.AwaitsProver = F.IsAffected;
+    F.IsDone = !F.IsAffected;
+  }
+}
+
+bool excuseOldViolations(const CheckRequest &Request, const Project &P,
+                         Change &Reviewed, MutableArrayRef<CheckedFunction> All,
+                         Clock::time_point Deadline) {
+  SourceCache Texts;
+  const auto FaultOf = [&](const CheckedFunction &F) {
+    const Remark Fault = F.summary();
+    return withoutBlanks(Texts.line(Fault.File, Fault.Line));
+  };
+  std::vector<CheckedFunction *> Violated;
+  std::set<std::string> Files(Reviewed.Deleted.begin(), Reviewed.Deleted.end());
+  std::set<std::pair<std::string, std::string>> Staying;
+  for (CheckedFunction &F : All) {
+    Staying.insert(
+        {relativeTo(Reviewed.NewDir, F.Reaches[0]->RealFile), F.Name});
+    // The fuzzer's violations have a stack, and are already known to be new.
+    if (F.status() != IsFalse ||
+        any_of(F.violations(), [](const PropertyResult *R) {
+          return !R->Alarm.Stacks.empty();
+        }))
+      continue;
+    Violated.push_back(&F);
+    Files.insert(realPath(F.Unit->Source.Files[0]));
+    for (const ListedUnit *Other : F.Others)
+      Files.insert(realPath(Other->Source.Files[0]));
+  }
+  if (Violated.empty())
+    return true;
+  // A function may have come from any other changed file.
+  for (const Compilation &Source : P.checkedSources())
+    if (Reviewed.touches(Source.Files))
+      Files.insert(realPath(Source.Files[0]));
+  std::vector<Compilation> Sources;
+  for (const std::string &File : Files)
+    if (std::optional<Compilation> Old = Reviewed.inBase(P.sourceLike(File)))
+      Sources.push_back(std::move(*Old));
+  std::deque<ListedUnit> Units;
+  if (!listUnits(Sources, Request.jobs(), /*Complains=*/false, Units, Deadline))
+    return false;
+  const bool IsListed = Sources.empty() || !isOver(Deadline);
+
+  const auto Became =
+      [&, Base = realPath(Reviewed.baseDir())](const CheckedFunction &Old,
+                                               const CheckedFunction &F) {
+        const std::string File = relativeTo(Base, Old.Reaches[0]->RealFile);
+        if (Staying.count({File, Old.Name}))
+          return Old.Name == F.Name &&
+                 File == relativeTo(Reviewed.NewDir, F.Reaches[0]->RealFile);
+        return Old.Name == F.Name ||
+               StringRef(withoutBlanks(sourceOf(*Old.Reaches[0], Texts)))
+                   .contains(FaultOf(F));
+      };
+  std::vector<CheckedFunction> Before = functionsOf(Units);
+  erase_if(Before, [&](const CheckedFunction &Old) {
+    return none_of(Violated,
+                   [&](const CheckedFunction *F) { return Became(Old, *F); });
+  });
+  CheckRequest Quiet = Request;
+  Quiet.Output = {};
+  FunctionChecker Each(Quiet, Deadline,
+                       std::min(10.0, secondsLeft({Deadline}) / 2));
+  if (!Each.prove(Units, Before, Deadline))
+    return false;
+  // Only the engine that has found a violation is likely to find it again.
+  if (any_of(Violated,
+             [](const CheckedFunction *F) {
+               return F->worst().Engine != PreconditionEngine;
+             }) &&
+      !Each.runPortfolio(Before, Deadline))
+    return false;
+
+  for (CheckedFunction *F : Violated) {
+    bool IsOld = false, IsCompared = IsListed;
+    for (const CheckedFunction &Old : Before)
+      if (Became(Old, *F)) {
+        IsOld |= Old.status() == IsFalse && FaultOf(Old) == FaultOf(*F);
+        IsCompared &= !Old.isUnknownFor(UnknownReason::NotChecked);
+      }
+    if (!IsOld && IsCompared)
+      continue;
+    Remark Fault = F->summary();
+    Fault.Text +=
+        (IsOld ? ", but also in " : ", but no time was left to compare with ") +
+        Reviewed.Base;
+    for (PropertyResult &R : F->Properties)
+      R.setUnknown(IsOld ? UnknownReason::OldViolation
+                         : UnknownReason::NotChecked,
+                   Fault);
+    if (!IsOld)
+      errs() << "transver: warning: " << Fault.str() << '\n';
   }
   return true;
 }
 
-void keepWithCallers(std::vector<CheckedFunction> &All,
-                     function_ref<bool(const CheckedFunction &)> HaveChanged) {
-  SourceCache Sources;
-  // For each function name, the functions in other units that mention it.
-  std::map<std::string, std::vector<const CheckedFunction *>> Callers;
-  std::set<std::pair<const ListedUnit *, std::string>> Defined;
-  std::set<const CheckedFunction *> Kept;
-  std::vector<const CheckedFunction *> Work;
+void printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
+                       const LineCoverage &Coverage) {
+  enum Outcome { Proved, Executed, Missed };
+  size_t Counts[3] = {};
+  std::vector<std::string> Places[3];
+  std::pair<const Lines *, Outcome> Previous;
+  unsigned First = 0;
   for (const CheckedFunction &F : All) {
-    Callers[F.Name];
-    Defined.insert({F.Unit, F.Name});
-    if (HaveChanged(F) && Kept.insert(&F).second)
-      Work.push_back(&F);
-  }
-  std::map<std::pair<std::string, unsigned>, std::set<std::string>> NamesAt;
-  const auto IsOfName = [](char C) { return isAlnum(C) || C == '_'; };
-  for (const CheckedFunction &F : All)
-    for (const auto &[File, Part] : F.Reaches) {
-      auto [Names, IsNew] = NamesAt.try_emplace({File, Part.First});
-      const StringRef Text =
-          IsNew ? Sources.lines(File, Part.First, Part.Last) : "";
-      for (StringRef Rest = Text; !(Rest = Rest.drop_until(IsOfName)).empty();
-           Rest = Rest.drop_while(IsOfName))
-        if (std::string Name = Rest.take_while(IsOfName).str();
-            Callers.count(Name))
-          Names->second.insert(std::move(Name));
-      for (const std::string &Name : Names->second)
-        if (!Defined.count({F.Unit, Name}))
-          Callers[Name].push_back(&F);
-    }
-  for (size_t I = 0; I < Work.size(); ++I)
-    for (const CheckedFunction *Caller : Callers[Work[I]->Name])
-      if (Kept.insert(Caller).second)
-        Work.push_back(Caller);
-  std::vector<CheckedFunction> Left;
-  copy_if(All, std::back_inserter(Left),
-          [&](const CheckedFunction &F) { return Kept.count(&F); });
-  All = std::move(Left);
-}
-
-void keepChanged(std::vector<CheckedFunction> &All, const Changes &Changed) {
-  std::map<std::string, std::string> RealOf;
-  const auto Real = [&](const std::string &File) -> const std::string & {
-    auto [Known, IsNew] = RealOf.try_emplace(File);
-    if (IsNew)
-      Known->second = realPath(File);
-    return Known->second;
-  };
-  std::map<std::string, std::vector<Lines>> Bodies;
-  for (const CheckedFunction &F : All)
-    for (const auto &[File, At] : F.Reaches)
-      Bodies[Real(File)].push_back(At);
-  // The files that have changes outside any function.
-  std::set<std::string> Around;
-  bool IsInHeader = false;
-  for (const auto &[File, Parts] : Changed)
-    for (const Lines &Part : Parts)
-      if (none_of(Bodies[File], [&](const Lines &Body) {
-            return Body.First <= Part.First && Part.Last <= Body.Last + 1;
-          })) {
-        Around.insert(File);
-        IsInHeader |= sys::path::extension(File) == ".h";
+    const FunctionBody &Body = *F.Reaches[0];
+    const auto Known = Coverage.find(Body.RealFile);
+    const bool IsMeasured = Known != Coverage.end() && !Known->second.empty();
+    const std::string File = relativeTo(realPath("."), Body.RealFile);
+    for (const Lines &Part : Reviewed.linesOf(Body.RealFile)) {
+      for (unsigned Line = std::max(Part.First, Body.Range.First);
+           Line <= std::min(Part.Last, Body.Range.Last); ++Line) {
+        if (IsMeasured && !Known->second.count(Line))
+          continue; // It has no code.
+        const Outcome Own = F.status() == IsTrue                   ? Proved
+                            : IsMeasured && Known->second.at(Line) ? Executed
+                                                                   : Missed;
+        ++Counts[Own];
+        if (std::exchange(Previous, {&Part, Own}) != std::pair(&Part, Own))
+          Places[Own].push_back(File + " " + utostr(First = Line));
+        else
+          Places[Own].back() = File + " " + utostr(First) + "-" + utostr(Line);
       }
-  keepWithCallers(All, [&](const CheckedFunction &F) {
-    return IsInHeader || Around.count(Real(F.Unit->Source.Files[0])) ||
-           any_of(F.Reaches, [&](const auto &Each) {
-             auto Parts = Changed.find(Real(Each.first));
-             return Parts != Changed.end() &&
-                    any_of(Parts->second, [&](const Lines &Part) {
-                      return Part.meets(Each.second);
-                    });
-           });
+    }
+  }
+  const bool IsFuzzed = any_of(All, [](const CheckedFunction &F) {
+    return F.CoveredPercent.has_value();
   });
+  for (const auto &[Each, Label] :
+       {std::pair(Proved, "proved"),
+        {Executed, "executed"},
+        {Missed, IsFuzzed ? "not reached" : "not proved"}})
+    if (Counts[Each])
+      outs() << countOf(Counts[Each], "changed line") << ' ' << Label << ": "
+             << abbreviateList(Places[Each]) << '\n';
 }
 
 } // namespace transver

@@ -14,6 +14,10 @@ namespace transver {
 /// process keeps a crash on one function from ending the whole run.
 inline constexpr char WorkerCommand[] = "--worker";
 
+/// Returns the time for one engine and one of \p Count functions. Most functions
+/// need far less, so this is more than an equal share of \p Seconds.
+double secondsPerFunction(double Seconds, size_t Count);
+
 /// Checks functions in two phases.
 class FunctionChecker {
 public:

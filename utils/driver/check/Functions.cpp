@@ -3,10 +3,11 @@
 #include "driver/check/Functions.h"
 #include "driver/adapters/EngineError.h"
 #include "driver/check/CandidateViolations.h"
+#include "driver/check/Changed.h"
 #include "driver/check/FunctionChecker.h"
 #include "driver/check/LibraryCheck.h"
 #include "driver/check/OneFunction.h"
-#include "driver/check/PluginOptions.h"
+#include "driver/check/Staged.h"
 #include "driver/check/Work.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/portfolio/EngineSelection.h"
@@ -39,9 +40,9 @@ struct CachedFunction {
 
 /// Returns true if code of \p F may have been edited since it was indexed.
 bool isEditedDuringRun(const CheckedFunction &F) {
-  return any_of(F.Reaches, [](const auto &Each) {
+  return any_of(F.Reaches, [](const FunctionBody *Body) {
     sys::fs::file_status Status;
-    return !sys::fs::status(Each.first, Status) &&
+    return !sys::fs::status(Body->File, Status) &&
            Status.getLastModificationTime() > DateOfRun;
   });
 }
@@ -69,8 +70,8 @@ TargetResult unknownResult(UnknownReason Why, const Remark &Note) {
 void restrictTo(const CheckedFunction &F, TargetResult &Result) {
   for (PropertyResult &R : Result.Properties) {
     for (const CheckSite &Site : std::exchange(R.Sites, {}))
-      if (!F.Reaches.empty() && Site.File == F.File &&
-          F.Reaches[0].second.meets({Site.Line, Site.Line}))
+      if (Site.File == F.File &&
+          F.Reaches[0]->Range.meets({Site.Line, Site.Line}))
         Result.Sites.push_back(Site);
     R.NextStep.clear();
     if (R.S != IsFalse)
@@ -107,7 +108,7 @@ std::string FunctionChecker::layoutOf(const CheckedFunction &F) const {
   CacheKey Key("layout");
   Key.add(realPath("."));
   SourceCache Sources;
-  for (const auto &[File, Part] : F.Reaches)
+  for (const auto &[File, RealFile, Part] : make_pointee_range(F.Reaches))
     Key.add(File)
         .add(utostr(Part.First))
         .add(Sources.lines(File, Part.First, Part.Last));
@@ -118,6 +119,8 @@ TargetResult FunctionChecker::check(const CheckedFunction &F,
                                     const std::string &Dir,
                                     Clock::time_point Deadline,
                                     size_t Workers) const {
+  if (isOver(Deadline))
+    return unknownResult(UnknownReason::NotChecked, NotCheckedInTime);
   // The key covers neither other units, nor what the options refer to.
   const bool IsKept = F.Others.empty() && Request.namedFiles().empty() &&
                       Request.EngineCommands.empty();
@@ -227,26 +230,33 @@ bool FunctionChecker::prove(const std::deque<ListedUnit> &Units,
       none_of(All, [](const CheckedFunction &F) { return F.AwaitsProver; }))
     return true;
   // The others are asked for too, so that no caller is blamed for their faults.
-  std::vector<CheckedFunction> Answers = All.vec();
+  std::vector<CheckedFunction> Answers;
+  std::vector<CheckedFunction *> Asked;
+  for (CheckedFunction &F : All)
+    if (F.IsAffected) {
+      Answers.push_back(F);
+      Asked.push_back(&F);
+    }
   bool IsGood = true;
   const auto Adopt = [&](size_t I) {
-    if (!IsGood || !All[I].AwaitsProver)
+    CheckedFunction &F = *Asked[I];
+    if (!IsGood || !F.AwaitsProver)
       return;
-    All[I] = Answers[I];
-    IsGood = adopt(All[I], Candidates.count(All[I].Name));
+    F = Answers[I];
+    IsGood = adopt(F, Candidates.count(F.Name));
   };
   ProverOptions Prover = {Request.jobs(), SecondsPerFunction,
                           /*UsesCache=*/true, Deadline, End};
   std::unique_ptr<Activity> Shown;
   Prover.OnProgress = [&](size_t Done) {
-    Shown = std::make_unique<Activity>(describeProgress(Done, All.size()),
+    Shown = std::make_unique<Activity>(describeProgress(Done, Asked.size()),
                                        PreconditionEngine.str());
   };
   Prover.OnProgress(0);
   Prover.OnViolation = Adopt;
   if (!runPreconditionEngine(Request, Units, Answers, Prover))
     return false;
-  for (size_t I = 0; I < All.size(); ++I)
+  for (size_t I = 0; I < Asked.size(); ++I)
     Adopt(I);
   return IsGood;
 }
@@ -261,7 +271,9 @@ bool FunctionChecker::runPortfolio(MutableArrayRef<CheckedFunction> All,
   std::vector<std::tuple<std::string, bool, bool, CheckedFunction *>> Open;
   for (CheckedFunction &F : All)
     if (!F.IsDone)
-      Open.emplace_back(readCache(keyOf(F).add("attempted")).value_or(""),
+      Open.emplace_back(F.IsEdited || isOver(Deadline)
+                            ? ""
+                            : readCache(keyOf(F).add("attempted")).value_or(""),
                         !F.Unit->function("main"),
                         !F.isUnknownFor(UnknownReason::Suspected), &F);
   llvm::sort(Open);
@@ -304,26 +316,18 @@ bool isLibrary(const CheckRequest &Request, ArrayRef<std::string> Files) {
         (Kind != ".c" && Kind != ".i" && Kind != ".h"))
       return false;
   const CleanupScope Tidy;
-  TemporaryDirectory Dir;
   std::vector<Compilation> Units;
-  if (Dir.create() || !argumentsOfUnits(Request, Files, Units))
+  if (!argumentsOfUnits(Request, Files, Units))
     return false;
   std::atomic<bool> IsLibrary = true;
   inParallel(Units.size(), Request.jobs(), [&](size_t I) {
-    const std::string Answer = Dir.file(utostr(I));
-    if (IsLibrary)
-      runOnInputUntil(Units[I], {"dump-cfa=main", "output=" + Answer},
-                      {"-fsyntax-only", "-w"}, Answer + ".log",
-                      Request.deadline());
-    if (readRegularFile(Answer) != "no\n")
+    if (IsLibrary && definesMain(Units[I], Request.deadline()) != false)
       IsLibrary = false;
   });
   return IsLibrary;
 }
 
-/// Returns the time for one engine and one of \p Count functions. Most functions
-/// need far less, so this is more than an equal share of \p Seconds.
-static double secondsPerFunction(double Seconds, size_t Count) {
+double secondsPerFunction(double Seconds, size_t Count) {
   return std::max(std::min(20.0, Seconds / std::clamp<size_t>(Count, 1, 3)),
                   Seconds / 15);
 }
@@ -343,7 +347,7 @@ int checkFunctions(const CheckRequest &Request) {
         "'--witness' requires a single program; select a function "
         "with --entry, or use --json");
   if (const std::string &Tests = Request.Output.Test; !Tests.empty()) {
-    if (!canUsePreconditionEngine(Request) && !fuzzesLibraries(Request))
+    if (!canUsePreconditionEngine(Request) && !Request.fuzzesLibraries())
       return reportErrorStatus(
           "'--write-test' requires a single function here; select it "
           "with --entry");
@@ -352,60 +356,121 @@ int checkFunctions(const CheckRequest &Request) {
       return IsError;
   }
   const CleanupScope Tidy;
-  const Clock::time_point End =
-      Request.WorkDir.empty() ? Request.deadline(CheckRequest::LibrarySeconds)
-                              : NoDeadline;
-  std::vector<Compilation> Sources;
-  std::deque<ListedUnit> Units;
-  if (diagnoseUnusableEngine(Request) ||
-      !argumentsOfUnits(Request, Files, Sources) ||
-      !listUnits(Sources, Request.jobs(), /*Complains=*/true, Units, End))
+  std::optional<Project> P;
+  if (const Activity Shown("reading the build", "transver");
+      diagnoseUnusableEngine(Request) || !(P = loadProject(Request)))
     return IsError;
-  FunctionPrinter Printer;
-  if (isOver(End)) {
-    std::vector<TargetResult> Unlisted;
-    for (const Compilation &Unit : Sources) {
-      TargetResult &F = Unlisted.emplace_back(
-          unknownResult(UnknownReason::NotChecked, NotCheckedInTime));
-      std::tie(F.Name, F.File, F.Line) =
-          std::tuple("(all functions)", Unit.Files[0], 1);
-    }
-    return reportFunctions(Request, Unlisted, Printer);
-  }
-  std::vector<CheckedFunction> All = functionsOf(Units);
-  if (All.empty())
-    return Units.empty() ? IsError
-                         : reportErrorStatus("the input defines no function");
-  if (!Request.ChangedSince.empty()) {
-    Changes Changed;
-    if (!changedSince(Request.ChangedSince, Files[0], Changed))
-      return IsError;
-    keepChanged(All, Changed);
-  }
-  if (!Request.WorkDir.empty())
-    return writeWork(Request, Units, All);
+  if (P->IsWholeBuild)
+    printPlan(*P, errs());
+  if (Request.ChangedSince.empty())
+    return checkProject(Request, *P, /*Reviewed=*/nullptr);
+  Change Reviewed;
+  return Reviewed.read(P->IsWholeBuild
+                           ? P->Root
+                           : sys::path::parent_path(realPath(Files[0])).str(),
+                       Request.ChangedSince)
+             ? checkProject(Request, *P, &Reviewed)
+             : IsError;
+}
 
-  FunctionChecker Each(
-      Request, End,
-      secondsPerFunction(Request.Seconds.value_or(CheckRequest::LibrarySeconds),
-                         All.size()));
-  Each.Printer = &Printer;
-  const Clock::time_point Start = Clock::now();
-  if (fuzzesLibraries(Request) &&
-      !isCrossCompiled(Units[0].Source.ClangFlags)) {
-    if (!checkLibrary(Request, Units, All, Each, Start))
-      return statusOfFailure();
-  } else if (!Each.prove(Units, All,
-                         Request.usesOnly(PreconditionEngine)
-                             ? End
-                             : Start + (End - Start) / 2) ||
-             !Each.runPortfolio(All, End)) {
-    return statusOfFailure();
+/// Returns a result for each of \p Sources that is not among \p Units, so that the
+/// project does not count as proved without it.
+static std::vector<TargetResult>
+unlistedUnits(ArrayRef<Compilation> Sources,
+              const std::deque<ListedUnit> &Units, const Change *Reviewed,
+              bool IsLate) {
+  std::vector<TargetResult> Results;
+  for (const Compilation &Source : Sources) {
+    if (!IsLate && (any_of(Units,
+                           [&](const ListedUnit &U) {
+                             return U.Source.Files == Source.Files;
+                           }) ||
+                    (Reviewed && !Reviewed->touches(Source.Files))))
+      continue;
+    TargetResult &F = Results.emplace_back();
+    std::tie(F.Name, F.File, F.Line) =
+        std::tuple("(all functions)", Source.Files[0], 1);
+    if (IsLate)
+      F.setUnknown(UnknownReason::NotChecked, NotCheckedInTime);
+    else
+      F.setUnknown(UnknownReason::NotChecked,
+                   "not checked: the file does not compile",
+                   "make " + F.File +
+                       " compile; if it needs generated headers, build the "
+                       "project first");
   }
-  for (const CheckedFunction &F : All)
+  return Results;
+}
+
+int checkProject(const CheckRequest &Request, const Project &P,
+                 Change *Reviewed) {
+  const double Seconds =
+      Request.Seconds.value_or(Request.IsStaged ? CheckRequest::ProgramSeconds
+                                                : CheckRequest::LibrarySeconds);
+  const Clock::time_point Limit =
+      Request.WorkDir.empty() ? Request.deadline(Seconds) : NoDeadline;
+  const std::vector<Compilation> Sources = P.checkedSources();
+  std::deque<ListedUnit> Units;
+  if (!listUnits(Sources, Request.jobs(), /*Complains=*/!Request.IsStaged,
+                 Units, Limit))
+    return IsError;
+  const bool IsLate = isOver(Limit);
+  std::vector<TargetResult> Results =
+      unlistedUnits(Sources, Units, Reviewed, IsLate);
+  std::vector<CheckedFunction> All =
+      IsLate ? std::vector<CheckedFunction>() : functionsOf(Units);
+  if (All.empty() && !IsLate && !Request.IsStaged)
+    return Units.empty() && !Sources.empty()
+               ? IsError
+               : reportErrorStatus("the input defines no function");
+  if (Reviewed)
+    markAffected(All, *Reviewed);
+  const auto IsOmitted = [](const CheckedFunction &F) {
+    return !F.IsAffected && F.status() != IsFalse && F.Warnings.empty();
+  };
+  if (!Request.WorkDir.empty()) {
+    erase_if(All, IsOmitted);
+    return writeWork(Request, Units, All);
+  }
+
+  // Cleaning up and writing the reports take time in proportion to the project.
+  const Clock::time_point Start = Clock::now();
+  const Clock::time_point Last =
+      Limit -
+      std::min<Clock::duration>(All.size() * std::chrono::microseconds(500),
+                                (Limit - Start) / 20);
+  const size_t Affected = All.size() - count_if(All, IsOmitted);
+  const bool Fuzzes = Affected && Request.fuzzesLibraries() &&
+                      !isCrossCompiled(Units[0].Source.ClangFlags);
+  // The provers' violations must yet be compared with the base commit.
+  const Clock::time_point End =
+      Reviewed ? Last - (Last - Start) / (Fuzzes ? 16 : 2) : Last;
+  FunctionPrinter Printer;
+  FunctionChecker Each(
+      Request, End, secondsPerFunction(Seconds / (Reviewed ? 2 : 1), Affected));
+  Each.Printer = Reviewed ? nullptr : &Printer;
+  std::optional<LineCoverage> Coverage = LineCoverage();
+  if (Fuzzes ? !(Coverage = checkLibrary(Request, P, Reviewed, Units, All, Each,
+                                         Start))
+             : !Each.prove(Units, All,
+                           Request.usesOnly(PreconditionEngine)
+                               ? End
+                               : Start + (End - Start) / 2) ||
+                   !Each.runPortfolio(All, End))
+    return statusOfFailure();
+  if (Reviewed && !excuseOldViolations(Request, P, *Reviewed, All, Last))
+    return statusOfFailure();
+  erase_if(All, IsOmitted);
+  if (Reviewed)
+    printChangedLines(*Reviewed, All, *Coverage);
+  if (Request.IsStaged)
+    return reportStaged(Request, P, All, Results);
+  for (CheckedFunction &F : All) {
     if (F.status() == IsTrue && F.IsDone && Request.checksDefaults())
       warnUnusedSuppressions(F);
-  return reportFunctions(Request, {All.begin(), All.end()}, Printer);
+    Results.push_back(std::move(static_cast<TargetResult &>(F)));
+  }
+  return reportFunctions(Request, Results, Printer);
 }
 
 } // namespace transver

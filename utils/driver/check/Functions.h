@@ -10,7 +10,6 @@
 #ifndef TRANSVER_DRIVER_CHECK_FUNCTIONS_H
 #define TRANSVER_DRIVER_CHECK_FUNCTIONS_H
 
-#include "driver/check/Changed.h"
 #include "driver/check/Modular.h"
 
 namespace transver {
@@ -20,6 +19,11 @@ int statusOfFailure();
 
 /// Returns true if \p Files are C files that compile and do not define main.
 bool isLibrary(const CheckRequest &Request, llvm::ArrayRef<std::string> Files);
+
+/// Checks and reports the functions of \p P, or those that \p Reviewed affects if
+/// it is not null. Returns the exit status.
+int checkProject(const CheckRequest &Request, const Project &P,
+                 Change *Reviewed);
 
 /// Checks and reports all functions of the input files. Returns the exit
 /// status.

@@ -2,7 +2,6 @@
 
 #include "driver/check/LibraryCheck.h"
 #include "driver/check/CandidateBugs.h"
-#include "driver/check/PluginOptions.h"
 #include "driver/execution/Corpus.h"
 #include "driver/execution/ProgramInputs.h"
 #include "driver/execution/Sanitizers.h"
@@ -10,6 +9,7 @@
 #include "driver/report/HtmlReport.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Defaults.h"
+#include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
@@ -17,7 +17,6 @@
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
-#include <thread>
 
 using namespace llvm;
 
@@ -25,11 +24,21 @@ namespace transver {
 
 namespace {
 
+/// The number of functions up to which proofs come before fuzzing.
+constexpr size_t MaxSmallLibrary = 150;
+
 class LibraryChecker {
 public:
   LibraryChecker(const CheckRequest &Request,
-                 MutableArrayRef<CheckedFunction> All, Library L)
-      : Request(Request), All(All), L(std::move(L)), Graph(this->L.Interface) {}
+                 MutableArrayRef<CheckedFunction> All, Library L,
+                 Change *Reviewed)
+      : Request(Request), All(All), L(std::move(L)), Graph(this->L.Interface) {
+    Options.Reviewed = Reviewed;
+    for (CheckedFunction &F : All)
+      ByName[F.Name].push_back(&F);
+  }
+
+  LineCoverage takeCoverage() { return std::move(Tested.Coverage); }
 
   /// Returns false after reporting an invalid option.
   bool parseOptions() {
@@ -49,9 +58,10 @@ public:
       if (none_of(defaultProperties(),
                   [&](const DefaultProperty &P) { return P.Name == Name; }))
         Options.Automata.push_back("property=" + Name);
-    std::vector<std::string> Files;
-    for (const LibraryUnit &U : L.Units)
-      Files.push_back(U.Source.Files[0]);
+    // A project keeps its corpus when it gains a file.
+    std::vector<std::string> Files = {L.Root};
+    if (!L.IsWholeBuild)
+      append_range(Files, Request.Files);
     CacheDir = cacheDirectoryFor("libraries", Files);
     // A run with a work limit should not depend on earlier runs.
     if (!CacheDir.empty() && Request.Work.Runs == WorkLimits::Unlimited)
@@ -70,10 +80,12 @@ public:
       if (const api::Step *S = L.Harness.findStep(F.Name);
           Graph.isDefined(F.Name) && !(S && S->Needs.empty()))
         Candidates.insert(F.Name);
-    if (Proves && !Checker.prove(
-                      Units, All,
-                      L.Harness.Steps.empty() ? End : Start + (End - Start) / 5,
-                      Candidates))
+    const bool IsSmall = All.size() <= MaxSmallLibrary;
+    if (Proves && IsSmall &&
+        !Checker.prove(Units, All,
+                       L.Harness.Steps.empty() ? End
+                                               : Start + (End - Start) / 5,
+                       Candidates))
       return false;
     // The output of a run with a work limit should not depend on timing.
     if (Request.Work.Runs == WorkLimits::Unlimited)
@@ -81,25 +93,13 @@ public:
         printLibraryBug(resultOf(Bug));
       };
     // With an explicit limit, the provers get only its last part after a stall.
-    if (Request.Seconds)
+    if (Request.Seconds || !IsSmall)
       Options.EarliestEnd =
           End - std::max<Clock::duration>(std::chrono::seconds(20),
                                           (End - Start) / 4);
-    // Cleaning up and writing the reports take time in proportion to the library.
-    const Clock::time_point EndOfFuzzing =
-        End -
-        std::min<Clock::duration>(All.size() * std::chrono::milliseconds(2),
-                                  (End - Start) / 20);
-    if (!fuzz(EndOfFuzzing, EndOfFuzzing))
+    if (!fuzz(Proves && !IsSmall ? End - (End - Start) / 6 : End, End))
       return false;
-    for (const LibraryBug &Bug : Tested.Bugs) {
-      if (!Bug.IsAnnounced)
-        printLibraryBug(resultOf(Bug));
-      for (const CallStack &Stack : Bug.Stacks)
-        if (Bug.IsAnnounced && Stack.Title == SimilarFaultTitle)
-          printDiagnosticPrefix(outs(), Stack.Frames[0])
-              << "a fault similar to that in " << Bug.Where.Function << "()\n";
-    }
+    printBugs();
     // The second that a campaign leaves over is too short for the provers.
     if (Proves && (secondsLeft({End}) > 2 || !Tested.Executions) &&
         ((!isOver(End) && !Checker.prove(Units, All, End, Candidates)) ||
@@ -140,14 +140,33 @@ public:
   }
 
 private:
+  /// Prints the errors that are not yet announced, and sums up the warnings.
+  void printBugs() {
+    std::vector<std::string> Doubtful, Old;
+    for (const LibraryBug &Bug : Tested.Bugs) {
+      if (!Bug.isError() && !Request.Output.ListsWarnings)
+        (Bug.IsInBase ? Old : Doubtful).push_back(Bug.Where.Function + "()");
+      else if (!Bug.IsAnnounced)
+        printLibraryBug(resultOf(Bug));
+    }
+    if (!Doubtful.empty())
+      outs() << countOf(Doubtful.size(), "possible bug")
+             << " with unusual calls or slow inputs, in "
+             << abbreviateList(Doubtful) << "; see --list warnings\n";
+    if (!Old.empty())
+      outs() << countOf(Old.size(), "bug") << " that " << Options.Reviewed->Base
+             << " already has, in " << abbreviateList(Old)
+             << "; see --list warnings\n";
+    outs().flush();
+  }
+
   /// Returns the checked function that contains \p At, or null. Static functions
   /// may share a name, and `#line` may hide the file.
   CheckedFunction *find(const SourceLine &At) const {
     CheckedFunction *Found = nullptr;
-    for (CheckedFunction &F : All)
-      if (F.Name == At.Function &&
-          (!Found || sys::fs::equivalent(F.File, At.File)))
-        Found = &F;
+    for (CheckedFunction *F : ByName.lookup(At.Function))
+      if (!Found || sys::fs::equivalent(F->File, At.File))
+        Found = F;
     return Found;
   }
 
@@ -155,17 +174,16 @@ private:
   /// it.
   bool isUnnecessary(const api::Step &S) const {
     if (!S.Products.empty() || S.ModifiesObjects || S.IsStateful ||
-        S.Function.empty())
+        S.Function.empty() || S.Entry != api::EntryKind::None)
       return false;
     const StringSet<> Reached = Graph.reachableFrom(S.Function);
-    const auto Named = make_filter_range(
-        All, [&](const CheckedFunction &F) { return F.Name == S.Function; });
-    if (Named.begin() == Named.end())
+    const std::vector<CheckedFunction *> Named = ByName.lookup(S.Function);
+    if (Named.empty())
       return none_of(All, [&](const CheckedFunction &Each) {
         return Reached.count(Each.Name);
       });
     // By default, proofs assume that allocations succeed.
-    return all_of(Named,
+    return all_of(make_pointee_range(Named),
                   [](const CheckedFunction &F) {
                     return F.status() == IsTrue && F.assumptions().empty();
                   }) &&
@@ -233,23 +251,37 @@ private:
     } else if (Bug.Property == "termination") {
       Command = shellWord(DriverPath + "-cc") + " --property termination";
     }
-    std::vector<std::string> Words = L.clientFlags();
-    append_range(Words, L.sourceArguments());
-    Words.push_back(V.Reproducer);
     // Other undefined behavior on the way must not end the run early.
-    Command +=
-        " -g -Wl,-zmuldefs " +
-        join(sanitizerFlags({Sanitize::Usual, Bug.Trigger.Kind == "arithmetic"
-                                                  ? Sanitize::StopAtFirst
-                                                  : Sanitize::StopAtBounds}),
-             " ");
+    std::vector<std::string> Words = {
+        "-g", "-w", "-Wl,-zmuldefs",
+        Bug.Check.empty() ? sanitizerFlags(Sanitize::Addresses)[0]
+                          : checkFlag(Bug.Check)};
+    if (!Bug.Check.empty() && Bug.IsFirstOfCheck)
+      append_range(Words,
+                   sanitizerFlags(Sanitize::StopAtFirst, strictArrayFlags(L)));
+    append_range(Words, Bug.Trigger.LinkFlags);
+    append_range(Words, L.buildArguments(V.Reproducer, Bug.Trigger.Entry));
     for (const std::string &Word : Words)
       Command += " " + shellWord(Word);
-    V.Test = formatv("// {0}:{1}: {2}\n// Run: {3} && ./a.out\n{4}",
-                     Bug.Where.File, Bug.Where.Line,
-                     V.Alarm.Events[0].Operation, Command, Bug.Trigger.Source);
+    V.Test =
+        formatv("// {0}:{1}: {2}\n// Run: {3} && {4}\n{5}", Bug.Where.File,
+                Bug.Where.Line, V.Alarm.Events[0].Operation, Command,
+                Bug.IsFirstOfCheck ? "./a.out"
+                                   : "! ./a.out 2>&1 | grep 'runtime error'",
+                Bug.Trigger.Source);
+    if (Options.Reviewed)
+      V.Test = Options.Reviewed->movePaths(V.Test, Options.Reviewed->Root);
     Reproducers[Bug.Number] = {V.Reproducer, V.Test};
-    return writeFile(V.Reproducer, V.Test);
+    if (!Bug.Trigger.Entry.empty())
+      (void)writeWholeFile(V.Reproducer.substr(0, V.Reproducer.size() - 1) +
+                               "input",
+                           Bug.Trigger.Input);
+    // A full cache must not hide the bug.
+    if (!Request.Output.Test.empty())
+      return writeFile(V.Reproducer, V.Test);
+    if (writeWholeFile(V.Reproducer, V.Test))
+      Reproducers[Bug.Number].first = V.Reproducer = "";
+    return true;
   }
 
   /// Returns true if \p R is the prover's report of \p Bug.
@@ -273,7 +305,9 @@ private:
       IsInWrapper &= Frame.Function != Bug.Where.Function;
       if (!F || IsInWrapper)
         continue;
-      if (!Bug.isCertain())
+      if (Bug.IsInBase)
+        F->setUnknown(UnknownReason::OldViolation, resultOf(Bug).summary());
+      if (!Bug.isError())
         return F->Warnings.push_back(resultOf(Bug));
       for (PropertyResult &R : F->Properties) {
         if (!isDuplicate(R, Bug))
@@ -300,7 +334,7 @@ private:
     V.Engine = "libfuzzer";
     V.S = IsFalse;
     V.Property = Bug.Property;
-    V.Confirmed = Bug.isCertain();
+    V.Confirmed = Bug.isError();
     V.Notes = {"found by libfuzzer, confirmed by running it",
                "calls: " + join(Bug.Trigger.Calls, "; ")};
     V.Test = Bug.Trigger.Source;
@@ -315,7 +349,9 @@ private:
         Bug.Message +
         (!Bug.Trigger.FailedAllocation.empty() ? " after a failed allocation"
                                                : "") +
-        (Bug.isCertain() ? "" : ", but " + Bug.Trigger.Doubt);
+        (Bug.IsInBase      ? ", but also in " + Options.Reviewed->Base
+         : Bug.isCertain() ? ""
+                           : ", but " + Bug.Trigger.Doubt);
     HasWriteError |= !writeReproducer(Bug, V);
     return V;
   }
@@ -338,30 +374,39 @@ private:
   }
 
   void reportCoverage() {
-    LineCounts Lines;
+    size_t AllCovered = 0, AllLines = 0;
     for (CheckedFunction &F : All) {
-      LineCounts Own;
-      for (const auto &[File, Counts] : Tested.Coverage.lookup(F.Name))
-        if (find({File, F.Name}) == &F || sys::fs::equivalent(File, F.File))
-          Own += Counts;
-      Lines += Own;
+      const FunctionBody &Body = *F.Reaches[0];
+      const std::map<unsigned, bool> &OfFile = Tested.Coverage[Body.RealFile];
+      size_t Covered = 0, Total = 0;
+      for (auto It = OfFile.lower_bound(Body.Range.First);
+           It != OfFile.end() && It->first <= Body.Range.Last; ++It, ++Total)
+        Covered += It->second;
+      AllCovered += Covered;
+      AllLines += Total;
       if (Tested.Executions)
         F.CoveredPercent =
-            Own.Covered ? std::max(1u, 100 * Own.Covered / Own.Total) : 0;
+            Covered ? std::max<size_t>(1, 100 * Covered / Total) : 0;
+      if (Covered && F.isUnknownFor(UnknownReason::NotChecked))
+        F.setUnknown(UnknownReason::NotChecked, "no time was left for a proof");
       if (const auto It = L.Harness.Skipped.find(F.Name);
-          It != L.Harness.Skipped.end() && !Own.Covered)
+          It != L.Harness.Skipped.end() && !Covered)
         F.NotCalled = It->second;
     }
     if (Tested.Executions)
       outs() << formatv(
-          "fuzzed for {0:f1} s: {1} executions, {2} of {3} lines\n",
-          Tested.Seconds, Tested.Executions, Lines.Covered, Lines.Total);
+          "fuzzed for {0:f1} s: {1} executions, {2} of {3} lines{4}\n",
+          Tested.Seconds, Tested.Executions, AllCovered, AllLines,
+          L.AssertionFlags.empty()
+              ? ""
+              : ", with the assertions of " + join(L.AssertionFlags, " "));
     if (Tested.Executions && !untestedProperties().empty())
       outs() << "not fuzzed for: " << join(untestedProperties(), ", ") << '\n';
   }
 
   const CheckRequest &Request;
   const MutableArrayRef<CheckedFunction> All;
+  StringMap<std::vector<CheckedFunction *>> ByName;
   CampaignResult Tested;
   Library L;
   const api::CallGraph Graph;
@@ -376,45 +421,37 @@ private:
 
 } // namespace
 
-bool fuzzesLibraries(const CheckRequest &Request) {
-  return !Request.AllowsAnyPrecondition &&
-         (Request.usesOnly("auto") || Request.usesOnly("libfuzzer"));
-}
-
-bool checkLibrary(const CheckRequest &Request,
-                  const std::deque<ListedUnit> &Units,
-                  MutableArrayRef<CheckedFunction> All,
-                  FunctionChecker &Checker, Clock::time_point Start) {
-  std::optional<Library> L = libraryOf(Request, Units, Checker.deadline());
+std::optional<LineCoverage> checkLibrary(const CheckRequest &Request,
+                                         const Project &P, Change *Reviewed,
+                                         const std::deque<ListedUnit> &Units,
+                                         MutableArrayRef<CheckedFunction> All,
+                                         FunctionChecker &Checker,
+                                         Clock::time_point Start) {
+  std::optional<Library> L =
+      loadLibrary(Request, P, /*IsForSandbox=*/true, Checker.deadline());
   if (!L)
-    return false;
-  LibraryChecker Whole(Request, All, std::move(*L));
-  return Whole.parseOptions() &&
-         (All.empty() || Whole.run(Units, Checker, Start));
+    return std::nullopt;
+  LibraryChecker Whole(Request, All, std::move(*L), Reviewed);
+  if (!Whole.parseOptions() || !Whole.run(Units, Checker, Start))
+    return std::nullopt;
+  return Whole.takeCoverage();
 }
 
-bool fuzzFunction(CheckRequest Request, const std::deque<ListedUnit> &Units,
-                  CheckedFunction &Answer, Clock::time_point Deadline,
-                  Clock::time_point HardDeadline) {
+bool fuzzFunction(CheckRequest Request, CheckedFunction &Answer,
+                  Clock::time_point Deadline, Clock::time_point HardDeadline) {
   // For one function, this is no directory but a file, which the caller writes.
   Request.Output.Test.clear();
-  std::optional<Library> L = libraryOf(Request, Units, HardDeadline);
+  // Its callers and callees may be in the other files of the build.
+  if (!Request.Database.empty())
+    Request.Files.clear();
+  const std::optional<Project> P = loadProject(Request);
+  std::optional<Library> L =
+      P ? loadLibrary(Request, *P, /*IsForSandbox=*/true, HardDeadline)
+        : std::nullopt;
   if (!L)
     return false;
-  LibraryChecker Search(Request, Answer, std::move(*L));
+  LibraryChecker Search(Request, Answer, std::move(*L), /*Reviewed=*/nullptr);
   return Search.parseOptions() && Search.fuzz(Deadline, HardDeadline);
-}
-
-std::optional<Library> libraryOf(const CheckRequest &Request,
-                                 const std::deque<ListedUnit> &Units,
-                                 Clock::time_point Deadline) {
-  std::vector<LibraryUnit> Sources;
-  for (const ListedUnit &U : Units)
-    if (!addProjectOptions(
-            U.Source,
-            Sources.emplace_back(LibraryUnit{U.Source, {}}).ProjectOptions))
-      return std::nullopt;
-  return loadLibrary(Request, std::move(Sources), Deadline);
 }
 
 } // namespace transver

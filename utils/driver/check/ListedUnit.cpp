@@ -1,14 +1,15 @@
 //===- ListedUnit.cpp - Indexing translation units ------------------------===//
 
 #include "driver/check/Modular.h"
-#include "driver/check/PluginOptions.h"
 #include "driver/support/Clang.h"
-#include "driver/support/CompileCommands.h"
+#include "driver/support/CompileCache.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -33,29 +34,12 @@ std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
       F.Line = numberOf(*O, "line");
       F.Unit = &U;
       F.Listed = O;
-      for (const json::Object *At : objectsOf(*O, "reaches"))
-        F.Reaches.push_back({textOf(*At, "file"),
-                             {numberOf(*At, "first"), numberOf(*At, "last")}});
-      if (Seen.insert({F.File, F.Line, F.Name}).second)
+      for (const json::Value &Index : *O->getArray("reaches"))
+        F.Reaches.push_back(&U.Bodies[*Index.getAsInteger()]);
+      if (Seen.insert({F.Reaches[0]->RealFile, F.Line, F.Name}).second)
         All.push_back(std::move(F));
     }
   return All;
-}
-
-bool argumentsOfUnits(const Compilation &Source, ArrayRef<std::string> Files,
-                      std::vector<Compilation> &Each) {
-  for (const std::string &File : Files) {
-    if (any_of(Each, [&](const Compilation &A) { return A.Files[0] == File; }))
-      continue;
-    if (File == "-")
-      return reportFailure(
-          "checking functions reads each file several times, so it "
-          "cannot be standard input");
-    Compilation &Own = Each.emplace_back(forOneFile(Source, File));
-    if (!useCompileCommands(Own) || !checkInputFiles(Own))
-      return false;
-  }
-  return true;
 }
 
 bool listUnits(const Compilation &Source, ArrayRef<std::string> Files,
@@ -67,10 +51,6 @@ bool listUnits(const Compilation &Source, ArrayRef<std::string> Files,
 
 bool listUnits(ArrayRef<Compilation> Each, unsigned Jobs, bool Complains,
                std::deque<ListedUnit> &Units, Clock::time_point Deadline) {
-  TemporaryDirectory Dir;
-  if (!Dir.createOrReport())
-    return false;
-  std::vector<std::vector<std::string>> PluginArgs;
   for (const Compilation &Own : Each) {
     if (targetOfFlags(Own.ClangFlags) != targetOfFlags(Each[0].ClangFlags))
       return reportFailure(
@@ -78,22 +58,33 @@ bool listUnits(ArrayRef<Compilation> Each, unsigned Jobs, bool Complains,
           "' are compiled for different targets; name the files of one "
           "target with --functions");
     Units.push_back({Own});
-    PluginArgs.push_back(
-        {"dump-cfa=functions",
-         "output=" + Dir.file(std::to_string(PluginArgs.size()))});
-    if (!addProjectOptions(Own, PluginArgs.back()))
+    if (!readProjectFile(projectFileOf(Own)))
       return false;
   }
+  std::vector<std::string> Logs(Units.size());
   inParallel(Units.size(), Jobs, [&](size_t I) {
-    const Compilation &Own = Units[I].Source;
-    const std::string List = Dir.file(std::to_string(I));
-    const Activity Parsing(Own.Files[0], "clang");
-    if (runOnInputUntil(Own, PluginArgs[I], {"-fsyntax-only", "-w"},
-                        List + ".log", Deadline))
-      Units[I].List = objectIn(List);
+    ListedUnit &U = Units[I];
+    const Activity Parsing(formatv("{0} ({1} of {2})",
+                                   sys::path::filename(U.Source.Files[0]),
+                                   I + 1, Units.size()),
+                           "clang");
+    UnitIndex Result = indexUnit(U.Source, Deadline);
+    Logs[I] = std::move(Result.Diagnostics);
+    if (!Result.Succeeded)
+      return;
+    U.Inputs = std::move(Result.Inputs);
+    U.Inputs.push_back(U.Source.Files[0]);
+    U.List = parseObject(Result.Functions);
+    for (const json::Object *At : objectsOf(U.List, "bodies"))
+      U.Bodies.push_back({textOf(*At, "file"),
+                          realPath(textOf(*At, "file")),
+                          {numberOf(*At, "first"), numberOf(*At, "last")}});
+    U.List.erase("bodies");
   });
-  for (size_t I = 0; Complains && I < Units.size(); ++I)
-    errs() << readRegularFile(Dir.file(std::to_string(I) + ".log"));
+  // A missing generated header breaks hundreds of units in the same way.
+  erase_if(Logs, [](const std::string &Log) { return Log.empty(); });
+  if (Complains)
+    errs() << join(ArrayRef<std::string>(Logs).take_front(3), "");
   erase_if(Units, [](const ListedUnit &U) { return U.List.empty(); });
   return true;
 }

@@ -11,6 +11,7 @@
 #include "driver/report/RegressionTest.h"
 #include "driver/report/Text.h"
 #include "driver/support/Clang.h"
+#include "driver/support/CompileCache.h"
 #include "driver/support/Defaults.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
@@ -107,14 +108,14 @@ void addIgnored(const json::Object &F, size_t Unit,
   }
 }
 
-/// Compiles \p File to the bitcode that the engine reads. Diagnostics go to a
-/// `.log` file next to \p Output.
-bool compileToBitcode(const Compilation &Unit, StringRef File,
-                      ArrayRef<std::string> Flags, const std::string &Output,
-                      Clock::time_point Deadline) {
+/// Compiles \p File to the bitcode that the engine reads.
+CompilerResult compileToBitcode(const Compilation &Unit, StringRef File,
+                                ArrayRef<std::string> Flags,
+                                const std::string &Output,
+                                Clock::time_point Deadline) {
   std::vector<std::string> Command(1);
   if (isOver(Deadline) || !findClang(clangPath(Unit.Clang), Command[0]))
-    return false;
+    return {};
   append_range(Command,
                sanitizerFlags(Sanitize::ProverChecks, lenientFlags(Flags)));
   // __NO_CTYPE: the engine models the ctype functions, not glibc's tables.
@@ -125,13 +126,13 @@ bool compileToBitcode(const Compilation &Unit, StringRef File,
         "-disable-llvm-passes", "-emit-llvm", "-c", "-o"})
     Command.push_back(Flag);
   Command.insert(Command.end(), {Output, File.str()});
-  return runProcess(Command, "", Output + ".log", {Deadline}).exitedWith(0);
+  return compileCached(std::move(Command), Output, Deadline);
 }
 
 /// Compiles a unit together with its declared preconditions, forcing code
 /// generation for unused and inline functions.
-bool compileUnit(const ListedUnit &U, const std::string &Output,
-                 Clock::time_point Deadline) {
+CompilerResult compileUnit(const ListedUnit &U, const std::string &Output,
+                           Clock::time_point Deadline) {
   const std::string &File = U.Source.Files[0];
   auto Own = MemoryBuffer::getFile(File);
   StringRef Code = Own ? (*Own)->getBuffer() : "";
@@ -152,8 +153,9 @@ bool compileUnit(const ListedUnit &U, const std::string &Output,
   append_range(Flags, U.Source.ClangFlags);
   // Keep the temporary path out of the bitcode, so that it can be cached.
   Flags.push_back("-ffile-prefix-map=" + Output + "=unit");
-  return !writeWholeFile(Output + ".c", OS.str()) &&
-         compileToBitcode(U.Source, Output + ".c", Flags, Output, Deadline);
+  if (writeWholeFile(Output + ".c", OS.str()))
+    return {};
+  return compileToBitcode(U.Source, Output + ".c", Flags, Output, Deadline);
 }
 
 /// Returns the path of a file in share/transver.
@@ -356,34 +358,34 @@ void readEngineAnswer(const CheckRequest &Request, const json::Object &Answer,
 bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
                 const TemporaryDirectory &Dir, json::Array &Files,
                 Clock::time_point Deadline) {
-  std::vector<char> IsCompiled(Units.size() + 1);
+  std::vector<CompilerResult> Compiled(Units.size() + 1);
   for (size_t I = 0; I <= Units.size(); ++I)
     Files.push_back(Dir.file(std::to_string(I) + ".bc"));
   inParallel(Files.size(), Jobs, [&](size_t I) {
     const std::string Output = Files[I].getAsString()->str();
     if (I < Units.size())
-      return void(IsCompiled[I] = compileUnit(Units[I], Output, Deadline));
+      return void(Compiled[I] = compileUnit(Units[I], Output, Deadline));
     std::vector<std::string> Target = {"-std=gnu17"};
     append_range(Target, toolchainFlags(Units[0].Source.ClangFlags));
-    IsCompiled[I] = compileToBitcode(
+    Compiled[I] = compileToBitcode(
         Units[0].Source, sharedFile("models/contracts/preconditions.c"), Target,
         Output, Deadline);
   });
   for (size_t I = 0; I < Files.size() && !isOver(Deadline); ++I) {
-    if (IsCompiled[I])
+    if (Compiled[I].Succeeded)
       continue;
     const std::string Output = Files[I].getAsString()->str();
     // An invalid declared precondition is the user's error. For other failures,
     // use an empty module and leave the unit to the other engines.
     if (I < Units.size() && !textOf(Units[I].List, "stated").empty()) {
       const OutputScope Printing;
-      errs() << readTrustedFile(Output + ".log");
+      errs() << Compiled[I].Diagnostics;
       return false;
     }
     std::vector<std::string> Flags = toolchainFlags(Units[0].Source.ClangFlags);
     Flags.push_back("-xc");
-    if (!compileToBitcode(Units[0].Source, "/dev/null", Flags, Output,
-                          Deadline) &&
+    if (!compileToBitcode(Units[0].Source, "/dev/null", Flags, Output, Deadline)
+             .Succeeded &&
         !isOver(Deadline))
       return reportFailure("clang failed to generate LLVM IR for the engine '" +
                            PreconditionEngine + "'");
@@ -555,9 +557,9 @@ bool runPreconditionEngine(const CheckRequest &Request,
   for (const CheckedFunction &A : Answers) {
     json::Object Entry{{"unit", Numbers[A.Unit]},
                        {"name", A.Name},
+                       {"urgent", int(A.IsEdited)},
                        {"answer", Reader.fileOf(Functions.size())}};
-    if (const json::Value *Conventions =
-            A.Unit->function(A.Name)->get("conventions");
+    if (const json::Value *Conventions = A.Listed->get("conventions");
         Conventions && !Request.AllowsAnyPrecondition)
       Entry["conventions"] = *Conventions;
     Functions.push_back(std::move(Entry));

@@ -30,8 +30,9 @@
 #ifndef TRANSVER_DRIVER_CHECK_MODULAR_H
 #define TRANSVER_DRIVER_CHECK_MODULAR_H
 
-#include "driver/check/Changed.h"
 #include "driver/portfolio/Verdict.h"
+#include "driver/project/Change.h"
+#include "driver/project/Project.h"
 #include "driver/report/Reports.h"
 #include "driver/support/Process.h"
 #include <deque>
@@ -43,19 +44,21 @@ inline constexpr llvm::StringLiteral PreconditionEngine = "preconditions";
 /// A deadline that is never reached.
 inline constexpr Clock::time_point NoDeadline = Clock::time_point::max();
 
+/// Where a function is defined.
+struct FunctionBody {
+  std::string File, RealFile; ///< As the compiler spells it, and canonical.
+  Lines Range;
+};
+
 /// A translation unit and its function index (utils/harness/FunctionIndex.h).
 struct ListedUnit {
   Compilation Source;
   llvm::json::Object List = {};
+  std::vector<FunctionBody> Bodies = {};
+  std::vector<std::string> Inputs = {}; ///< Its file and its headers.
   /// Returns the index entry of the function \p Name, or null.
   const llvm::json::Object *function(llvm::StringRef Name) const;
 };
-
-/// Appends to \p Each the arguments for each of \p Files, with its flags from
-/// the build. Returns false after reporting an error.
-bool argumentsOfUnits(const Compilation &Source,
-                      llvm::ArrayRef<std::string> Files,
-                      std::vector<Compilation> &Each);
 
 /// Indexes \p Files with their flags from the build, \p Jobs at a time. Files
 /// that do not compile are skipped. Returns false after reporting an error, or
@@ -77,7 +80,7 @@ struct CheckedFunction : TargetResult {
       nullptr;     ///< Its entry in the unit's index.
   std::string Key; ///< Changes with the code that it can reach in that unit.
   /// The locations of this function and of all functions that it can reach.
-  std::vector<std::pair<std::string, Lines>> Reaches;
+  std::vector<const FunctionBody *> Reaches;
   /// The other units that define functions reachable from this one.
   std::vector<const ListedUnit *> Others;
   /// The C source of a main function that triggers the prover's violation.
@@ -90,6 +93,8 @@ struct CheckedFunction : TargetResult {
   /// No further engine runs: the function is decided, or the other engines
   /// would not see all its callees.
   bool IsDone = false;
+  /// The change under review, if any, is in its body, or in what it can reach.
+  bool IsEdited = false, IsAffected = true;
 
   /// Returns true for main. It is checked as a whole program, because it has no
   /// caller that could establish preconditions.

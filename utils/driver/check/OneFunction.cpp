@@ -101,8 +101,8 @@ std::optional<int> checkEntry(CheckRequest &Request, TemporaryDirectory &Dir) {
     return statusOfFailure();
   const bool IsCross = isCrossCompiled(F.Unit->Source.ClangFlags),
              IsCandidate = F.isUnknownFor(UnknownReason::CandidateBug);
-  if (F.status() == IsUnknown && !IsCross && fuzzesLibraries(Own) &&
-      !fuzzFunction(Own, Units, F, after(Seconds / (IsCandidate ? 2 : 4)), End))
+  if (F.status() == IsUnknown && !IsCross && Own.fuzzesLibraries() &&
+      !fuzzFunction(Own, F, after(Seconds / (IsCandidate ? 2 : 4)), End))
     return statusOfFailure();
   bool IsForPortfolio =
       !IsCandidate && all_of(F.Others, [&](const ListedUnit *U) {

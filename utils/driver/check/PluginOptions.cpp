@@ -2,6 +2,7 @@
 
 #include "driver/check/PluginOptions.h"
 #include "driver/portfolio/Models.h"
+#include "driver/project/ProjectFile.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Property.h"
@@ -79,47 +80,6 @@ std::optional<Witness> witnessIn(StringRef Path, const CheckRequest &Request) {
     return std::move(*Read);
   fail(toString(Read.takeError()));
   return {};
-}
-
-std::string projectFileOf(const Compilation &Request) {
-  SmallString<256> Dir(Request.Files.empty() ? "." : Request.Files[0]), Path;
-  if (sys::fs::make_absolute(Dir))
-    return "";
-  do {
-    Dir.resize(sys::path::parent_path(Dir).size());
-    Path = Dir;
-    sys::path::append(Path, ".transver");
-  } while (!sys::fs::is_regular_file(Path) &&
-           sys::path::has_relative_path(Dir));
-  return Path.str().str();
-}
-
-bool addProjectOptions(const Compilation &Request,
-                       std::vector<std::string> &PluginArgs) {
-  const std::string Path = projectFileOf(Request);
-  auto Text = MemoryBuffer::getFile(Path);
-  if (!Text)
-    return true;
-  for (line_iterator Line(**Text, /*SkipBlanks=*/true, '#'); !Line.is_at_eof();
-       ++Line) {
-    StringRef Rule = Line->trim();
-    if (Rule.split(' ').second.ltrim().take_front(9) == "requires ") {
-      PluginArgs.push_back(("requires=" + Rule).str());
-      continue;
-    }
-    if (Rule.consume_front("harness ")) {
-      PluginArgs.push_back(("convention=" + Rule).str());
-      continue;
-    }
-    if (!Rule.consume_front("ignore "))
-      return reportFailure(
-          Path + ":" + Twine(Line.line_number()) +
-          ": expected 'ignore PROPERTY... in FILE' or 'ignore PROPERTY... in "
-          "function NAME' or 'FUNCTION needs CONDITION', not '" +
-          Rule + "'");
-    PluginArgs.push_back(("ignore=" + Rule).str());
-  }
-  return true;
 }
 
 bool buildPluginOptions(const CheckRequest &Request,

@@ -13,12 +13,6 @@
 
 namespace transver {
 
-/// Finds the nearest `.transver` file in or above the directory of the first
-/// input file, and appends its suppressions and preconditions to \p PluginArgs.
-/// Returns false after reporting an error.
-bool addProjectOptions(const Compilation &Request,
-                       std::vector<std::string> &PluginArgs);
-
 /// Translates \p Request into plugin options: properties, automata, their options,
 /// and additional units. \p Names receives the automata's names. Returns false
 /// after reporting an error.
@@ -40,9 +34,6 @@ std::optional<Witness> witnessIn(llvm::StringRef Path,
 /// is absent. Sets \p IsThere to true if library models are used.
 void addModelOptions(const CheckRequest &Request, bool Otherwise,
                      std::vector<std::string> &PluginArgs, bool &IsThere);
-
-/// Returns the path of the `.transver` file for \p Request, which may not exist.
-std::string projectFileOf(const Compilation &Request);
 
 } // namespace transver
 

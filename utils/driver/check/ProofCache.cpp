@@ -3,6 +3,7 @@
 #include "driver/check/ProofCache.h"
 #include "driver/check/PluginOptions.h"
 #include "driver/program/ExcludedExecutions.h"
+#include "driver/project/ProjectFile.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Paths.h"

@@ -1,22 +1,26 @@
 //===- Staged.h - Checking the changes staged in git ------------*- C++ -*-===//
 //
-// `check --staged` checks git's index, which may differ from the work tree. The
-// sources of the index and of HEAD are each copied to a directory. Everything
-// else (generated headers, the build, submodules) is symlinked, and the build's
-// flags are redirected to the copy.
+// `check --staged` checks git's index, which may differ from the work tree. It runs
+// in a hook, so it finds the build by itself, and only a new violation fails it.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_CHECK_STAGED_H
 #define TRANSVER_DRIVER_CHECK_STAGED_H
 
-#include "driver/support/Request.h"
+#include "driver/check/Modular.h"
 
 namespace transver {
 
 /// Checks the functions that the staged changes affect and prints new findings.
 /// Returns the exit status.
-int checkStaged(const CheckRequest &Request);
+int checkStaged(CheckRequest Request);
+
+/// Prints the results \p All, and why the files in \p Unlisted have none. Returns
+/// the exit status.
+int reportStaged(const CheckRequest &Request, const Project &P,
+                 llvm::ArrayRef<CheckedFunction> All,
+                 llvm::ArrayRef<TargetResult> Unlisted);
 
 } // namespace transver
 

@@ -1,4 +1,4 @@
-//===- Work.cpp - Distributing functions over machines --------------------===//
+//===- Work.cpp - Distributing a project over machines --------------------===//
 
 #include "driver/check/Work.h"
 #include "driver/check/FunctionChecker.h"
@@ -25,14 +25,12 @@ namespace {
 constexpr StringLiteral WorkEnd = ".work", AnswerEnd = ".answer",
                         FirstLine = "# Made by transver check --write-work.";
 
-/// The default time limit of a work unit.
-constexpr double UnitSeconds = 40;
-
 struct WorkUnit {
-  CheckRequest Request;  ///< Its first file defines the function.
-  std::string Directory; ///< The paths are relative to this.
-  TargetResult Function;
-  TRANSVER_FIELDS(Request, Directory, Function)
+  CheckRequest Request;
+  std::vector<Compilation> Sources; ///< The first defines the functions.
+  std::string Directory;            ///< The paths are relative to this.
+  std::vector<TargetResult> Functions;
+  TRANSVER_FIELDS(Request, Sources, Directory, Functions)
 };
 
 std::string answerOf(StringRef Work) {
@@ -51,10 +49,10 @@ std::vector<std::string> filesIn(StringRef Dir, StringRef End) {
   return Files;
 }
 
-/// Returns a file name for \p F that requires no quoting and is not in \p
+/// Returns a file name for \p U that requires no quoting and is not in \p
 /// Taken.
-std::string nameOfWork(const CheckedFunction &F, StringSet<> &Taken) {
-  std::string Name = (sys::path::stem(F.File) + "-" + F.Name).str();
+std::string nameOfWork(const ListedUnit &U, StringSet<> &Taken) {
+  std::string Name = sys::path::stem(U.Source.Files[0]).str();
   for (char &C : Name)
     if (!isAlnum(C) && (C != '-' || &C == Name.data()))
       C = '_';
@@ -96,56 +94,67 @@ std::string benchmark(double Seconds) {
 /// Returns nothing after reporting an error.
 std::optional<WorkUnit> readWork(const std::string &Path) {
   auto Work = deserialize<WorkUnit>(readRegularFile(realPath(Path)));
-  if (Work && !Work->Request.Files.empty())
+  if (Work && !Work->Sources.empty() &&
+      all_of(Work->Sources,
+             [](const Compilation &C) { return C.Files.size() == 1; }))
     return Work;
   fail("'" + Path + "' is not a work unit written by --write-work");
   return std::nullopt;
 }
 
-int doWork(const CheckRequest &Request, const WorkUnit &Work) {
+int doWork(const CheckRequest &Request, WorkUnit Work) {
   SmallString<256> Path(Request.Files[0]);
   (void)sys::fs::make_absolute(Path);
-  const TargetResult &Requested = Work.Function;
   const std::string &Dir = Work.Directory;
   if (std::error_code Error = sys::fs::set_current_path(Dir))
     return reportErrorStatus("cannot change to the project directory '" + Dir +
                              "': " + Error.message());
   CheckRequest Its = Work.Request;
-  Its.Seconds = Request.Seconds.value_or(Its.Seconds.value_or(UnitSeconds));
+  Its.Seconds = Request.Seconds.value_or(
+      Its.Seconds.value_or(CheckRequest::LibrarySeconds));
   Its.Memory = Request.Memory ? Request.Memory : Its.Memory;
   Its.Clang = Request.Clang.empty() ? Its.Clang : Request.Clang;
   // The summary may be requested in any format.
   Its.Output.NeedsPages = Its.Output.NeedsSteps = true;
   std::deque<ListedUnit> Units;
-  if (!listUnits(Its, Its.Files, 1, Units))
+  for (Compilation &Source : Work.Sources)
+    Source.Clang = Its.Clang;
+  if (!listUnits(Work.Sources, Its.jobs(), /*Complains=*/true, Units))
     return IsError;
   // Fail if a file does not compile. Its functions would be replaced by stubs,
   // which could hide violations.
-  if (Units.size() < Its.Files.size())
+  if (Units.size() < Work.Sources.size())
     return reportErrorStatus("not all files of '" + Request.Files[0] +
                              "' compile");
-  std::vector<CheckedFunction> All = functionsOf(Units);
-  erase_if(All, [&](const CheckedFunction &F) {
-    return F.Name != Requested.Name || F.Unit != &Units.front();
-  });
-  if (All.empty())
-    return reportErrorStatus("'" + Its.Files[0] +
-                             "' no longer defines the function '" +
-                             Requested.Name + "'; rerun --write-work");
+  const std::vector<CheckedFunction> Defined = functionsOf(Units);
+  std::vector<CheckedFunction> All;
+  for (const TargetResult &Requested : Work.Functions) {
+    const auto Found = find_if(Defined, [&](const CheckedFunction &F) {
+      return F.Name == Requested.Name && F.Unit == &Units.front();
+    });
+    if (Found == Defined.end())
+      return reportErrorStatus("'" + Work.Sources[0].Files[0] +
+                               "' no longer defines the function '" +
+                               Requested.Name + "'; rerun --write-work");
+    All.push_back(*Found);
+  }
   const CleanupScope Tidy;
-  FunctionChecker Each(Its, Its.deadline(), *Its.Seconds / 2);
+  FunctionChecker Each(Its, Its.deadline(),
+                       secondsPerFunction(*Its.Seconds, All.size()));
   if (!Each.prove(Units, All, Each.deadline()) ||
       !Each.runPortfolio(All, Each.deadline()))
     return statusOfFailure();
   Its.Output = {};
+  Its.Output.ListsFunctions = true;
   FunctionPrinter Printer;
-  const int Status = reportFunctions(Its, {All[0]}, Printer);
+  const std::vector<TargetResult> Results(All.begin(), All.end());
+  const int Status = reportFunctions(Its, Results, Printer);
   if (stopSignal())
     return Status; // Without an answer, the unit is run again.
   // Failing to write the answer file is only a warning, because the caller may
   // rely on the standard output alone.
   if (std::error_code Error =
-          writeWholeFile(answerOf(Path), serialize<TargetResult>(All[0])))
+          writeWholeFile(answerOf(Path), serialize(Results)))
     errs() << "transver: warning: '" << answerOf(Path)
            << "' cannot be written: " << Error.message() << '\n';
   return Status;
@@ -176,16 +185,17 @@ void explainMissingAnswer(const std::string &Work, TargetResult &F) {
 int sumUp(CheckRequest Request, StringRef Dir) {
   FunctionPrinter Printer;
   const std::vector<std::string> Units = filesIn(Dir, WorkEnd);
-  std::vector<TargetResult> All;
+  std::vector<std::vector<TargetResult>> ByUnit;
   std::map<std::string, size_t> Awaited; // Indices, by the path of the answer.
   std::string SourceRoot;
   for (const std::string &Path : Units) {
     const std::optional<WorkUnit> Work = readWork(Path);
     if (!Work)
       return IsError;
-    Awaited[answerOf(Path)] = All.size();
-    All.push_back(Work->Function);
+    Awaited[answerOf(Path)] = ByUnit.size();
+    ByUnit.push_back(Work->Functions);
     SourceRoot = Work->Directory;
+    Request.Output.ListsFunctions |= !Work->Request.fuzzesLibraries();
     Request.specification() = Work->Request.specification();
   }
   // List the directory, because NFS clients remember that a file was missing.
@@ -194,12 +204,18 @@ int sumUp(CheckRequest Request, StringRef Dir) {
       const auto It = Awaited.find(Answer);
       if (It == Awaited.end())
         continue;
-      const auto Result = deserialize<TargetResult>(readRegularFile(Answer));
-      if (!Result || Result->Name != All[It->second].Name)
+      const auto Results =
+          deserialize<std::vector<TargetResult>>(readRegularFile(Answer));
+      std::vector<TargetResult> &Own = ByUnit[It->second];
+      if (!Results ||
+          !std::equal(Own.begin(), Own.end(), Results->begin(), Results->end(),
+                      [](const TargetResult &A, const TargetResult &B) {
+                        return A.Name == B.Name;
+                      }))
         continue;
-      All[It->second] = *Result;
-      if (Result->status() == IsFalse)
-        Printer.print(*Result);
+      for (const TargetResult &F : Own = *Results)
+        if (F.status() == IsFalse)
+          Printer.print(F);
       Awaited.erase(It);
     }
     return Awaited.size();
@@ -214,7 +230,11 @@ int sumUp(CheckRequest Request, StringRef Dir) {
     Collect();
   }
   for (const size_t I : make_second_range(Awaited))
-    explainMissingAnswer(Units[I], All[I]);
+    for (TargetResult &F : ByUnit[I])
+      explainMissingAnswer(Units[I], F);
+  std::vector<TargetResult> All;
+  for (const std::vector<TargetResult> &Own : ByUnit)
+    append_range(All, Own);
   return reportFunctions(Request, All, Printer, SourceRoot);
 }
 
@@ -245,22 +265,28 @@ int writeWork(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
     for (const std::string &Old : filesIn(Dir, End))
       (void)sys::fs::remove(Old);
   if (!writeFile(Dir + "/Makefile", makefile()) ||
-      !writeFile(Dir + "/benchmark.xml",
-                 benchmark(Request.Seconds.value_or(UnitSeconds))))
+      !writeFile(Dir + "/benchmark.xml", benchmark(Request.Seconds.value_or(
+                                             CheckRequest::LibrarySeconds))))
     return IsError;
   StringSet<> Taken;
-  for (const auto &[F, Reach] : zip(All, Reaches)) {
-    WorkUnit Work = {Request, Here.str().str(), F};
-    Work.Request.source() =
-        forOneFile(Request.source(), F.Unit->Source.Files[0]);
+  for (const ListedUnit &U : Units) {
+    WorkUnit Work = {Request, {U.Source}, Here.str().str(), {}};
+    Work.Request.source() = U.Source;
     Work.Request.Jobs.reset();
-    for (const ListedUnit *Other : Reach.Others)
-      Work.Request.Files.push_back(Other->Source.Files[0]);
-    if (!writeFile(Dir + "/" + nameOfWork(F, Taken), serialize(Work)))
+    std::set<const ListedUnit *> Seen;
+    for (const auto &[F, Reach] : zip(All, Reaches)) {
+      if (F.Unit != &U)
+        continue;
+      Work.Functions.push_back(F);
+      for (const ListedUnit *Other : Reach.Others)
+        if (Seen.insert(Other).second)
+          Work.Sources.push_back(Other->Source);
+    }
+    if (!Work.Functions.empty() &&
+        !writeFile(Dir + "/" + nameOfWork(U, Taken), serialize(Work)))
       return IsError;
   }
-  outs() << All.size() << (All.size() == 1 ? " unit" : " units")
-         << " of work in " << Dir << '\n';
+  outs() << countOf(Taken.size(), "unit") << " of work in " << Dir << '\n';
   outs().flush();
   return Request.UsesSlurm ? sumUp(Request, Dir) : 0;
 }

@@ -1,7 +1,7 @@
-//===- Work.h - Distributing functions over machines ------------*- C++ -*-===//
+//===- Work.h - Distributing a project over machines ------------*- C++ -*-===//
 //
 // `check -p build --write-work DIR` writes one self-contained unit of work per
-// function, which lists the files that the function can reach:
+// translation unit, which lists the files that its functions can reach:
 //
 //   transver check DIR/NAME.work  checks it and writes DIR/NAME.answer
 //   transver check DIR            summarizes the available answers
@@ -18,7 +18,7 @@
 
 namespace transver {
 
-/// Writes one work unit for each function in \p All to the directory given by
+/// Writes one work unit for each unit of \p All to the directory given by
 /// --write-work. Returns the exit status.
 int writeWork(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
               llvm::ArrayRef<CheckedFunction> All);

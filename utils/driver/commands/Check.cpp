@@ -96,7 +96,7 @@ bool checkCombination(const Arguments &Args) {
           "'--write-work' runs no checks and cannot be combined with '" + Name +
           "'");
     // Units that are summarized together must answer the same question.
-    if (IsWork && !(IsSummary ? IsReport || IsAmong("--slurm -j")
+    if (IsWork && !(IsSummary ? IsReport || IsAmong("--slurm -j --list")
                               : IsAmong("--timelimit --memlimit --clang")))
       return reportFailure(
           "'" + Name + "' cannot be used with " +
@@ -169,7 +169,7 @@ constexpr OptionSection CheckSections[] = {
     {"what to check",
      "--property --automaton -p --entry --functions --changed-since --staged"},
     {"limits", "--timelimit --memlimit -j --max-runs --seed"},
-    {"reports", "--report --json --sarif --junit --write-test"},
+    {"reports", "--list --report --json --sarif --junit --write-test"},
     {"assumptions", "--malloc --models --input-size --preconditions --strict"},
     {"engines and their hints",
      "--engine --engine-command --cross-check --corpus --invariant "

@@ -1,11 +1,12 @@
 //===- Harness.cpp - transver harness -------------------------------------===//
 
-#include "driver/check/LibraryCheck.h"
+#include "driver/check/Modular.h"
 #include "driver/commands/Commands.h"
 #include "driver/execution/ProgramInputs.h"
 #include "driver/fuzzing/Seeds.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
+#include "harness/api/Names.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
@@ -37,16 +38,16 @@ static bool writeHarness(api::Harness H, StringRef Path) {
 
 static std::string ossFuzzBuildScript(const Library &L, StringRef Dir) {
   std::string Flags, Sources, Libraries;
-  std::vector<std::string> Words = L.clientFlags();
-  append_range(Words, L.sourceArguments());
+  std::vector<std::string> Words = L.buildArguments();
   for (std::string &Word : Words) {
     if (StringRef Path = Word; Path.consume_front("-I"))
       Word = "-I" + realPath(Path);
     if (const size_t At = Word.find(L.Root); At != std::string::npos)
       Word.replace(At, L.Root.size(), ".");
-    (Word[0] != '-'            ? Sources
-     : toLower(Word[1]) == 'l' ? Libraries
-                               : Flags) += " " + shellWord(Word);
+    (api::matches(Word, "*.so *.so.* *.a") ? Libraries
+     : Word[0] != '-'                      ? Sources
+     : toLower(Word[1]) == 'l'             ? Libraries
+                                           : Flags) += " " + shellWord(Word);
   }
   return formatv(R"(#!/bin/bash -eu
 # Runs in the project's top directory. OSS-Fuzz and ClusterFuzzLite set the variables.
@@ -94,12 +95,17 @@ static int generateHarness(const Arguments &Given) {
         return sys::fs::equivalent(File, Output);
       }))
     return fail("'" + Output + "' is both input and output");
-  if (!listUnits(Args, Files, /*Jobs=*/1, Units))
+  // The index is only needed for the compiler's errors.
+  const std::optional<Project> P = loadProject(Args);
+  if (!P ||
+      !listUnits(P->checkedSources(), Args.jobs(), /*Complains=*/true, Units) ||
+      Units.empty())
     return 1;
-  const std::optional<Library> L = libraryOf(Args, Units);
+  const std::optional<Library> L =
+      loadLibrary(Args, *P, /*IsForSandbox=*/false, NoDeadline);
   if (!L)
     return 1;
-  if (L->Harness.WrapsFuzzTarget)
+  if (L->namesFuzzTarget())
     return fail("the input already defines LLVMFuzzerTestOneInput");
   if (L->Harness.Steps.empty())
     return fail(api::explainEmptyHarness(L->Harness));

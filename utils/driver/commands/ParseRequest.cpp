@@ -69,6 +69,12 @@ static bool parseValue(const OptionValue &Value, CheckRequest &R) {
     return Value.expect(R.CrossChecks || Value.Text == "no",
                         "must be 'no', 'yes' or 'required'");
   }
+  if (Name == "--list") {
+    bool IsWarnings = false;
+    const bool IsValid = Value.choice("functions", "warnings", IsWarnings);
+    (IsWarnings ? R.Output.ListsWarnings : R.Output.ListsFunctions) = true;
+    return IsValid;
+  }
   if (Name == "--preconditions")
     return Value.choice("admissible", "any", R.AllowsAnyPrecondition);
   return true;
@@ -118,6 +124,8 @@ bool parseRequest(const CommandInfo &Command, Arguments &Args) {
       R.Engines.emplace_back(Name == "needs" ? "preconditions" : Name);
   R.IsStrict = Args.has("--strict");
   R.ChecksFunctions = Args.has("--functions");
+  // These options ask about each function, and not only for the bugs.
+  R.Output.ListsFunctions |= R.ChecksFunctions || !R.fuzzesLibraries();
   R.IsStaged = Args.has("--staged");
   R.UsesSlurm = Args.has("--slurm");
   R.Output.NeedsSteps = R.Output.NeedsPages || !R.Output.SARIF.empty();

@@ -1,12 +1,14 @@
 //===- Samples.cpp - Sample inputs in a project ---------------------------===//
 
 #include "driver/execution/Samples.h"
+#include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "harness/api/Names.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
-#include <set>
+#include "llvm/Support/Program.h"
+#include <map>
 
 using namespace llvm;
 
@@ -14,8 +16,10 @@ namespace transver {
 
 namespace {
 
-constexpr size_t MaxSampleBytes = 8192, MaxSamples = 400,
-                 MaxScannedFiles = 5000;
+constexpr size_t MaxScannedFiles = 10000;
+
+/// Maps SampleInput::Data to SampleInput::Path.
+using SampleSet = std::map<std::string, std::string>;
 
 /// Consumes an escape sequence after its backslash.
 char takeEscape(StringRef &Text) {
@@ -34,8 +38,35 @@ char takeEscape(StringRef &Text) {
 
 struct SampleCollector {
   const SampleSearch &Search;
-  std::set<std::string> Files = {}, Literals = {};
+  SampleSet Corpus = {}, Files = {}, Paragraphs = {}, Literals = {};
   uint64_t Scanned = 0, BytesRead = 0;
+
+  void addFile(StringRef Path, StringRef Text) {
+    const std::string Name = relativeTo(Search.Root, Path);
+    (api::mentions(Name, "corp* seed*") ? Corpus : Files)
+        .emplace(Text.take_front(Search.MaxBytes), Name);
+    if (!Search.SplitsText || Text.size() < 2048 || Text.contains('\0'))
+      return;
+    // A truncated script is a syntax error, but many of its paragraphs are not.
+    for (size_t Begin = 0, End = 0;
+         (End = Text.find("\n\n", End + 1)) < Text.size() - 2;)
+      if (!isSpace(Text[End + 2]))
+        Paragraphs.emplace(Text.slice(std::exchange(Begin, End), End)
+                               .take_front(Search.MaxBytes),
+                           "");
+  }
+
+  /// OSS-Fuzz expects a corpus as a ZIP file.
+  void addArchive(const std::string &Path) {
+    const ErrorOr<std::string> Unzip = sys::findProgramByName("unzip");
+    TemporaryDirectory Dir;
+    if (!Unzip || Dir.create())
+      return;
+    runProcess({*Unzip, "-qjn", Path}, Dir.path(), "/dev/null", {after(2)});
+    for (const std::string &File : listDirectory(Dir.path()))
+      addFile(Path + "/" + sys::path::filename(File).str(),
+              readRegularFile(File));
+  }
 
   void visit(const std::string &Path, bool IsTest, unsigned Depth) {
     const StringRef Name = sys::path::filename(Path);
@@ -43,7 +74,7 @@ struct SampleCollector {
       return;
     if (++Scanned > MaxScannedFiles || BytesRead > Search.MaxBytesRead ||
         api::matches(Name, ".* CMake* Makefile* README* LICENSE* *.o *.a *.so "
-                           "*.sh *.py *.rb *.am *.cmake"))
+                           "*.sh *.py *.rb *.am *.cmake *.dict *.options"))
       return;
     IsTest |= Depth && isTestName(Name);
     if (sys::fs::is_directory(Path)) {
@@ -55,29 +86,41 @@ struct SampleCollector {
     const StringRef Extension = Name.rsplit('.').second;
     IsTest |= Extension.size() > 1 && Name != "compile_commands.json" &&
               StringRef(Search.LibraryNames).contains_insensitive(Extension);
+    if (api::matches(Name, "*corpus.zip *seeds.zip"))
+      return addArchive(Path);
     if (uint64_t Size;
         !IsTest || sys::fs::file_size(Path, Size) || Size > (1 << 20))
       return;
     const std::string Text = readRegularFile(Path);
     BytesRead += Text.size();
     if (!api::matches(Name, "*.c *.h *.cc *.cpp *.inc"))
-      return void(Files.insert(Text.substr(0, MaxSampleBytes)));
+      return addFile(StringRef(Path).rsplit(".uu").first, uudecode(Text));
     for (const std::string &Literal : literalsIn(Text))
       if (Literal.size() > 2)
-        Literals.insert(Literal.substr(0, MaxSampleBytes));
+        Literals.emplace(Literal.substr(0, Search.MaxBytes), "");
   }
 };
 
-/// Appends an evenly spread selection of \p From.
-void appendSelection(std::vector<std::string> &To,
-                     const std::set<std::string> &From) {
-  size_t Index = 0;
-  copy_if(From, std::back_inserter(To), [&](const std::string &) {
-    return Index++ % (From.size() / MaxSamples + 1) == 0;
-  });
-}
-
 } // namespace
+
+std::string uudecode(StringRef Text) {
+  const size_t Begin = Text.take_front(512).find("begin ");
+  if (Begin == StringRef::npos ||
+      Text.substr(Begin + 6).take_while(isDigit).size() < 3)
+    return Text.str();
+  std::string Data;
+  for (const StringRef Line :
+       drop_begin(split(Text.substr(Begin).split("\nend").first, '\n'))) {
+    const auto Digit = [&](size_t I) {
+      return I < Line.size() ? unsigned(Line[I] - ' ') % 64 : 0;
+    };
+    for (size_t I = 0; I < Digit(0); ++I) {
+      const size_t At = 1 + I * 8 / 6;
+      Data += char((Digit(At) << 6 | Digit(At + 1)) >> (4 - I * 8 % 6));
+    }
+  }
+  return Data;
+}
 
 std::vector<std::string> literalsIn(StringRef Source) {
   std::vector<std::string> Literals;
@@ -122,16 +165,21 @@ std::string projectRoot(ArrayRef<std::string> Files) {
   return Root;
 }
 
-std::vector<std::string> collectSamples(const SampleSearch &Search) {
+std::vector<SampleInput> collectSamples(const SampleSearch &Search) {
   SampleCollector Collected{Search};
   if (!Search.Root.empty())
     Collected.visit(Search.Root, /*IsTest=*/false, 0);
-  std::vector<std::string> Samples;
-  appendSelection(Samples, Collected.Files);
-  appendSelection(Samples, Collected.Literals);
+  std::vector<SampleInput> Samples;
+  for (const SampleSet *Set : {&Collected.Corpus, &Collected.Files,
+                               &Collected.Paragraphs, &Collected.Literals}) {
+    size_t Index = 0;
+    for (const auto &[Data, Path] : *Set)
+      if (Index++ % (Set->size() / Search.MaxCount + 1) == 0)
+        Samples.push_back({Data, Path});
+  }
   for (const std::string &Dir : Search.CorpusDirs)
     for (const std::string &File : listDirectory(realPath(Dir)))
-      Samples.push_back(readRegularFile(File).substr(0, UINT16_MAX));
+      Samples.push_back({readRegularFile(File).substr(0, UINT16_MAX), File});
   return Samples;
 }
 

@@ -36,10 +36,22 @@ struct SampleSearch {
   bool OnlyDirectories = false;
   /// The search of Root ends after reading about this many bytes.
   uint64_t MaxBytesRead = UINT64_MAX;
+  /// Limits for each kind of sample: data files, their paragraphs, and literals.
+  size_t MaxCount = 400, MaxBytes = 8192;
+  bool SplitsText = false; ///< Also take the paragraphs of long text files.
 };
 
+struct SampleInput {
+  std::string Data;
+  std::string
+      Path; ///< Relative to the root; empty if it is only part of a file.
+};
+
+/// Returns the file in \p Text if that is uuencoded, and otherwise \p Text.
+std::string uudecode(llvm::StringRef Text);
+
 /// Returns a selection of the project's samples, followed by the user's.
-std::vector<std::string> collectSamples(const SampleSearch &Search);
+std::vector<SampleInput> collectSamples(const SampleSearch &Search);
 
 } // namespace transver
 

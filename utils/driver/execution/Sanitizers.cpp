@@ -35,6 +35,7 @@ static StringRef flagsFor(Sanitize Purpose) {
     return "-fno-sanitize=all -fsanitize=address,array-bounds,"
            "integer-divide-by-zero,shift,unreachable "
            "-fsanitize-address-use-after-return=never "
+           "-fsanitize-recover=address "
            "-fno-sanitize-recover=array-bounds,integer-divide-by-zero";
   case Sanitize::Coverage:
     return "-fsanitize=fuzzer-no-link";
@@ -48,8 +49,6 @@ static StringRef flagsFor(Sanitize Purpose) {
     return "-fsanitize=fuzzer";
   case Sanitize::StopAtFirst:
     return "-fno-sanitize-recover=all";
-  case Sanitize::StopAtBounds:
-    return "-fno-sanitize-recover=bounds";
   }
   llvm_unreachable("unknown purpose");
 }
@@ -91,22 +90,32 @@ std::vector<std::string> minimalMemorySanitizerFlags() {
   return Flags;
 }
 
+/// Each check, and the name of its fault as in `NATIVE "clang ..."`.
+static constexpr std::pair<StringRef, StringRef> OptionalChecks[] = {
+    {"alignment", "misaligned-pointer-use"},
+    {"bool", "invalid-bool-load"},
+    {"builtin", "invalid-builtin-use"},
+    {"float-cast-overflow", "float-cast-overflow"},
+    {"function", "function-type-mismatch"},
+    {"integer-divide-by-zero", "integer-divide-by-zero"},
+    {"pointer-overflow", "pointer-overflow"},
+    {"shift-exponent", "invalid-shift-exponent"},
+    {"signed-integer-overflow", "signed-integer-overflow"},
+    {"unreachable", "unreachable-call"}};
+
+StringRef checkOfFault(StringRef Fault) {
+  if (Fault.contains("shift"))
+    return "shift";
+  for (const auto &[Check, Its] : OptionalChecks)
+    if (Fault == Its)
+      return Check;
+  return Fault == "out-of-bounds-index" ? "array-bounds" : "undefined";
+}
+
 std::string undefinedChecks(ArrayRef<std::string> Flags,
                             function_ref<bool(StringRef)> Wanted) {
-  // Each check, and the name of its fault as in `NATIVE "clang ..."`.
-  const std::pair<StringRef, StringRef> Known[] = {
-      {"alignment", "misaligned-pointer-use"},
-      {"bool", "invalid-bool-load"},
-      {"builtin", "invalid-builtin-use"},
-      {"float-cast-overflow", "float-cast-overflow"},
-      {"function", "function-type-mismatch"},
-      {"integer-divide-by-zero", "integer-divide-by-zero"},
-      {"pointer-overflow", "pointer-overflow"},
-      {"shift-exponent", "invalid-shift-exponent"},
-      {"signed-integer-overflow", "signed-integer-overflow"},
-      {"unreachable", "unreachable-call"}};
   std::vector<StringRef> Checks;
-  for (const auto &[Check, Fault] : Known)
+  for (const auto &[Check, Fault] : OptionalChecks)
     if (Wanted(Fault) &&
         !(Check == "signed-integer-overflow" && definesOverflow(Flags)))
       Checks.push_back(Check);

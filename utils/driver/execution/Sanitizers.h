@@ -35,12 +35,14 @@ enum class Sanitize {
   Preemption,     ///< A callback in each block, for runtime/explore/threads.c.
   LibFuzzer,      ///< For the linker.
   StopAtFirst,    ///< Modifies the preceding flags.
-  StopAtBounds,
 };
 
 /// Returns \p Flags, followed by those for \p Purposes.
 std::vector<std::string> sanitizerFlags(llvm::ArrayRef<Sanitize> Purposes,
                                         std::vector<std::string> Flags = {});
+
+/// Returns the check of UndefinedBehaviorSanitizer that reports \p Fault.
+llvm::StringRef checkOfFault(llvm::StringRef Fault);
 
 /// Returns the flag that enables \p Checks, a result of undefinedChecks().
 std::string checkFlag(llvm::StringRef Checks, bool WithAddresses = false);

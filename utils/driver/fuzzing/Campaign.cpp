@@ -6,14 +6,19 @@
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/fuzzing/Seeds.h"
+#include "driver/fuzzing/WorkerSchedule.h"
+#include "driver/support/Cache.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
+#include "driver/support/StringUtils.h"
 #include "driver/support/Terminal.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
+#include <fcntl.h>
 #include <future>
 #include <thread>
+#include <unistd.h>
 
 using namespace llvm;
 
@@ -22,6 +27,8 @@ namespace transver {
 namespace {
 
 constexpr size_t MaxInputBytes = 70000, MaxKeptInputs = 20000;
+/// The index of the processes that search for command lines.
+constexpr size_t ProbingWorker = CampaignMaxWorkers - 1;
 
 double secondsSince(Clock::time_point Start) {
   return std::chrono::duration<double>(Clock::now() - Start).count();
@@ -37,12 +44,15 @@ public:
             [&](StringRef Fault) { return isRequested(Fault); })),
         Build(L, Dir, Options.Automata, Checks, Options.Jobs,
               Options.HardDeadline),
-        Faults(L, Build, Options.IsRequested("termination")) {}
+        Faults(L, Build, Options.IsRequested("termination"), Options.Reviewed) {
+  }
 
   Expected<CampaignResult> run(const CheckRequest &Request) {
     if (Error E = Build.buildFuzzer())
       return E;
-    if (const std::error_code Failure = prepareFiles(Request))
+    Schedule.emplace(L.Harness, Options.Jobs);
+    const BlockLines Blocks(Build.fuzzer());
+    if (const std::error_code Failure = prepareFiles(Request, Blocks))
       return errorCodeToError(Failure);
     Start = Clock::now();
     // Leave time to confirm the last candidates.
@@ -52,25 +62,16 @@ public:
         End, Options.HardDeadline -
                  std::min<Clock::duration>(std::chrono::seconds(1),
                                            (Options.HardDeadline - Start) / 3));
-    std::vector<std::string> Logs(Options.Jobs);
-    std::atomic<bool> HasEnded = false;
-    std::thread Workers([&] {
-      inParallel(Options.Jobs, Options.Jobs,
-                 [&](size_t I) { Logs[I] = work(I); });
-      HasEnded = true;
-    });
+    std::vector<std::string> Logs(Schedule->size());
+    std::thread Workers([&] { runWorkers(Logs); });
     std::promise<void> CorpusIsFinal;
     const std::future<void> Keeper =
         std::async(std::launch::async, &Campaign::keepCorpus, this,
                    CorpusIsFinal.get_future());
-    while (!isOver(endOfFuzzing())) {
-      reportProgress();
+    while (!Stop) {
       examineCandidates(/*IsFinal=*/false);
-      if (HasEnded || (isStalled() && Clock::now() >= Options.EarliestEnd))
-        break;
-      std::this_thread::sleep_for(std::chrono::milliseconds(100));
+      std::this_thread::sleep_for(std::chrono::milliseconds(50));
     }
-    Stop = true;
     Workers.join();
     CorpusIsFinal.set_value();
     Result.Seconds = secondsSince(Start);
@@ -81,10 +82,14 @@ public:
           Twine("the fuzzer does not start") +
               (isOver(End) ? " within the time limit" : ": " + Logs[0]));
 
-    Result.Coverage = coverage();
+    const auto State = std::make_unique<CampaignState>();
+    readState(State.get(), sizeof *State);
+    Result.Coverage = Blocks.coverage(*State);
     examineCandidates(/*IsFinal=*/true);
     Result.Bugs = Faults.bugs(Options.IsWanted);
     Result.Problems = Faults.problems();
+    if (!Build.Omissions.empty())
+      Result.Problems.insert("not built: " + abbreviateList(Build.Omissions));
     if (const size_t Count = Faults.countPendingSites())
       Result.Problems.insert("the time limit was reached before " +
                              utostr(Count) + " more faults were confirmed");
@@ -93,22 +98,63 @@ public:
   }
 
 private:
-  std::error_code prepareFiles(const CheckRequest &Request) {
+  std::error_code prepareFiles(const CheckRequest &Request,
+                               const BlockLines &Blocks) {
     for (const std::string &Path :
          {Build.writable("corpus"), Build.writable("candidates"),
           Dir.file("seeds")})
       if (const std::error_code Failure = sys::fs::create_directories(Path))
         return Failure;
+    const auto State = std::make_unique<CampaignState>();
+    for (size_t I = 0; I < Schedule->size(); ++I)
+      State->Progress.Workers[I].Mode = Schedule->modeOf(I);
+    State->Progress.Workers[ProbingWorker].Mode = CampaignPrograms;
+    if (Options.Reviewed)
+      Blocks.markChange(*Options.Reviewed, *State);
+    if (const std::error_code Failure = writeWholeFile(
+            Build.writable("state"),
+            {reinterpret_cast<const char *>(State.get()), sizeof *State}))
+      return Failure;
+    const std::vector<SampleInput> Samples = collectEntrySamples(Request, L);
+    writeEntrySeeds(L, Samples, findCommandLines(Samples), Dir.file("seeds"));
     writeLibrarySeeds(Request, L, Dir.file("seeds"));
     if (!Options.CorpusDir.empty()) {
       keepNewestEntries(Options.CorpusDir, MaxKeptInputs);
       copyCorpus(Options.CorpusDir, Dir.file("seeds"), MaxInputBytes);
     }
-    if (const std::error_code Failure =
-            writeWholeFile(Dir.file("dictionary"), makeDictionary(L)))
-      return Failure;
-    return writeWholeFile(Build.writable("state"),
-                          std::string(sizeof(CampaignState), 0));
+    return writeWholeFile(Dir.file("dictionary"), makeDictionary(L));
+  }
+
+  /// Returns the arguments with which each program reads its input, by step.
+  StringMap<std::string> findCommandLines(ArrayRef<SampleInput> Samples) const {
+    StringMap<std::string> Found;
+    std::mutex Lock;
+    const Clock::time_point Latest = after(secondsLeft(Options.Within) / 4);
+    inParallel(L.Harness.Steps.size(), Options.Jobs, [&](size_t I) {
+      const api::Step &S = L.Harness.Steps[I];
+      if (S.Entry != api::EntryKind::Program)
+        return;
+      CacheKey Key("command line");
+      Key.add(L.Root).add(S.Name).add(utostr(Log2_64(Samples.size() + 1)));
+      for (const size_t Unit : L.EntryUnits.at(S.Name))
+        Key.add(readTrustedFile(L.Units[Unit].file()));
+      std::optional<std::string> Line = readCache(Key);
+      if (!Line) {
+        writeProbes(L, S.Name, Samples, Dir.file(S.Name));
+        runFuzzer({Build.fuzzer(), "-timeout=0", "-close_fd_mask=3", "-runs=0"},
+                  ProbingWorker, S.Name + ".log", Latest,
+                  {"TRANSVER_PROGRAM=" + S.Name,
+                   "TRANSVER_PROBES=" + Dir.file(S.Name)});
+        Line = readRegularFile(Build.writable("candidates/") + Twine(I) +
+                               ".arguments");
+        if (!isOver(Latest))
+          writeCache(Key, *Line);
+      }
+      const std::lock_guard<std::mutex> Held(Lock);
+      if (!Line->empty())
+        Found[S.Name] = StringRef(*Line).trim().str();
+    });
+    return Found;
   }
 
   /// Mirrors the corpus to the cache until \p Final is ready, and then deletes it. That
@@ -120,12 +166,13 @@ private:
                         MaxInputBytes),
         Candidates(Build.writable("candidates"), Options.CorpusDir,
                    MaxInputBytes);
+    const size_t Seeds = listDirectory(Dir.file("seeds")).size();
     for (bool IsLast = false; !IsLast;) {
       IsLast =
           Final.wait_for(std::chrono::seconds(1)) == std::future_status::ready;
       Corpus.update();
       Candidates.update();
-      CorpusSize = Corpus.size();
+      CorpusSize = Corpus.size() + Seeds;
     }
     for (const std::string &Path :
          {Build.writable("corpus"), Dir.file("seeds")})
@@ -158,21 +205,9 @@ private:
                              Progress.Executions, Progress.CoveredBlocks));
   }
 
-  FunctionCoverage coverage() const {
-    const auto State = std::make_unique<CampaignState>();
-    readState(State.get(), sizeof *State);
-    return measureLineCoverage(Build.fuzzer(), *State);
-  }
-
   /// Returns End, less the time that a slow disk needs to delete the corpus.
   Clock::time_point endOfFuzzing() const {
     return End - CorpusSize.load() * std::chrono::microseconds(200);
-  }
-
-  /// Until then, every second worker fuzzes only the parsers. Otherwise their
-  /// inputs would be a small part of a corpus of call sequences.
-  Clock::time_point endOfParsing() const {
-    return Start + (End - Start) * 2 / 3;
   }
 
   bool isRequested(StringRef Fault) const {
@@ -199,44 +234,84 @@ private:
     return Requested;
   }
 
-  std::string runFuzzer(ArrayRef<std::string> Command, StringRef LogName,
-                        bool OnlyParses) const {
-    return Build
-        .run(Command,
-             {"TRANSVER_CAMPAIGN=" + Build.writable(""),
-              "TRANSVER_FAULTS=" + requestedFaults(),
-              "TRANSVER_PARSERS_ONLY=" + utostr(OnlyParses),
-              std::string("ASAN_OPTIONS=") + FuzzingSanitizerOptions +
-                  ":halt_on_error=0:suppress_equal_pcs=0:quarantine_size_mb=8"
-                  ":print_legend=0:print_summary=0:fast_unwind_on_fatal=1"},
-             {OnlyParses ? endOfParsing() : End, 0, &Stop}, LogName)
-        .second;
+  std::pair<ProcessStatus, std::string>
+  runFuzzer(ArrayRef<std::string> Command, size_t Worker, StringRef LogName,
+            Clock::time_point Deadline,
+            std::vector<std::string> Environment = {}) const {
+    Environment.insert(
+        Environment.end(),
+        {"TRANSVER_CAMPAIGN=" + Build.writable(""),
+         "TRANSVER_FAULTS=" + requestedFaults(),
+         "TRANSVER_WORKER=" + utostr(Worker),
+         std::string("ASAN_OPTIONS=") + FuzzingSanitizerOptions +
+             ":halt_on_error=0:suppress_equal_pcs=0:quarantine_size_mb=8"
+             ":print_legend=0:print_summary=0:fast_unwind_on_fatal=1"});
+    return Build.run(Command, Environment, {Deadline, 0, &Stop}, LogName);
+  }
+
+  /// Lets the fuzzers take turns until the campaign ends, and then sets Stop.
+  void runWorkers(std::vector<std::string> &Logs) {
+    const int State = open(Build.writable("state").c_str(),
+                           O_WRONLY | O_NOFOLLOW | O_CLOEXEC);
+    std::vector<std::future<std::string>> Workers(Schedule->size());
+    for (Clock::time_point Last = Start; !Stop;) {
+      size_t Ended = 0;
+      for (size_t I = 0; I < Workers.size(); ++I) {
+        const uint64_t IsPaused = !Schedule->isRunning(I);
+        (void)!pwrite(State, &IsPaused, sizeof IsPaused,
+                      offsetof(CampaignState, Progress.Workers) +
+                          I * sizeof(CampaignWorker) +
+                          offsetof(CampaignWorker, IsPaused));
+        if (!IsPaused && !Workers[I].valid())
+          Workers[I] = std::async(std::launch::async, &Campaign::work, this, I);
+        if (Workers[I].valid() && Workers[I].wait_for(Clock::duration()) ==
+                                      std::future_status::ready) {
+          Schedule->retire(I);
+          ++Ended;
+        }
+      }
+      reportProgress();
+      Stop = Ended == Workers.size() || isOver(endOfFuzzing()) ||
+             (isStalled() && Schedule->haveAllRun() &&
+              Clock::now() >= Options.EarliestEnd);
+      std::this_thread::sleep_for(std::chrono::milliseconds(Stop ? 0 : 100));
+      Schedule->advance(readState(),
+                        secondsSince(std::exchange(Last, Clock::now())));
+    }
+    close(State);
+    for (size_t I = 0; I < Workers.size(); ++I)
+      Logs[I] = Workers[I].valid() ? Workers[I].get() : "";
   }
 
   /// Runs one fuzzer, and restarts it when it dies. Returns its last output.
   std::string work(size_t Index) const {
     const WorkLimits &Work = Options.Within.Work;
     const bool IsLimited = Work.Runs != WorkLimits::Unlimited;
-    const bool HasParser =
-        any_of(L.Harness.Steps, [](const api::Step &S) { return S.IsParser; });
     LibFuzzerRun Run = {Build.fuzzer(),
                         {Build.writable("corpus"), Dir.file("seeds")},
                         MaxInputBytes};
     if (IsLimited)
-      Run.Runs = Work.Runs / Options.Jobs + 1;
-    Run.Seed = Work.Seed * Options.Jobs + Index;
-    Run.SeedStep = Options.Jobs;
-    Run.Tuning = {"-timeout=0",     "-close_fd_mask=3",
-                  "-print_funcs=0", "-dict=" + Dir.file("dictionary"),
-                  "-reload=4",      "-entropic_scale_per_exec_time=1"};
+      Run.Runs = Work.Runs / Schedule->size() + 1;
+    Run.Seed = Work.Seed * Schedule->size() + Index;
+    Run.SeedStep = Schedule->size();
+    Run.Tuning = {"-timeout=0",
+                  "-close_fd_mask=3",
+                  "-print_funcs=0",
+                  "-dict=" + Dir.file("dictionary"),
+                  "-rss_limit_mb=800",
+                  "-reload=4",
+                  "-entropic_scale_per_exec_time=1"};
     std::string Log;
+    uint64_t Before = 0;
     superviseLibFuzzer(Run, [&](ArrayRef<std::string> Command) {
-      Log = runFuzzer(Command, "worker" + utostr(Index),
-                      Index % 2 && !IsLimited && HasParser &&
-                          Clock::now() < endOfParsing());
-      const uint64_t Executions = readState().Executions;
-      return Stop || isOver(End) || !Executions ||
-                     (IsLimited && Executions >= Work.Runs)
+      ProcessStatus Status;
+      std::tie(Status, Log) =
+          runFuzzer(Command, Index, "worker" + utostr(Index), End);
+      const uint64_t Executions = readState().Workers[Index].Executions;
+      return Stop || isOver(End) ||
+                     Executions == std::exchange(Before, Executions) ||
+                     (IsLimited &&
+                      (Status.exitedWith(0) || Executions >= Run.Runs))
                  ? AfterFuzzer::Stop
                  : AfterFuzzer::Restart;
     });
@@ -278,7 +353,7 @@ private:
     const Clock::time_point Last = std::min(
         Options.HardDeadline, std::max(Options.Within.Deadline, after(3)));
     for (collectCandidates(IsFinal);
-         !isOver(IsFinal ? Last : endOfFuzzing()) && Faults.examineNext();
+         (IsFinal ? !isOver(Last) : !Stop) && Faults.examineNext();
          collectCandidates(IsFinal))
       if (Options.OnBug)
         Faults.announce(Options.IsWanted, Options.OnBug);
@@ -290,6 +365,7 @@ private:
   const std::string Checks;
   FuzzBuild Build;
   Triage Faults;
+  std::optional<WorkerSchedule> Schedule;
   uint64_t LastDiscovery = 0;
   double LastDiscoverySeconds = 0;
   Clock::time_point Start, End;

@@ -27,12 +27,14 @@ struct CampaignOptions {
   std::function<bool(const LibraryBug &)> IsWanted; ///< Filters the faults.
   /// If set, receives each certain bug as soon as it is confirmed.
   std::function<void(const LibraryBug &)> OnBug;
+  /// If set, the search is directed at this change, and old bugs are no errors.
+  Change *Reviewed = nullptr;
   std::string CorpusDir; ///< Where the corpus is kept between runs, or empty.
 };
 
 struct CampaignResult {
   std::vector<LibraryBug> Bugs;
-  FunctionCoverage Coverage;
+  LineCoverage Coverage;
   uint64_t Executions = 0;
   double Seconds = 0;
   std::set<std::string> Problems; ///< Failures of the harness itself.

@@ -19,7 +19,8 @@ const std::pair<StringRef, StringRef> ReproducerHelpers[] = {
 static void *exact_block(size_t size, const char *data, size_t length) { return memcpy(calloc(1, size), data, length); }
 )"},
     {"empty_block", R"(
-static void *empty_block(void) { return (char *)malloc(16) + 16; }
+/* Returns the end of a block. That is not leaked. */
+static void *empty_block(void) { static char *block; return (block ? block : (block = malloc(16))) + 16; }
 )"},
     {"repeated_block", R"(
 /* Returns a block of SIZE bytes that starts with HEAD, COUNT times PART, and TAIL. */
@@ -90,6 +91,34 @@ bool areOpposite(StringRef Constructor, StringRef Function) {
            return Differ(Pair.first, Pair.second) ||
                   Differ(Pair.second, Pair.first);
          });
+}
+
+/// Returns true if \p Producer makes one of several classes that share a C type,
+/// as `db_reader_new` does beside `db_writer_new`, and \p Function is not named
+/// after that class.
+bool isOfOtherClass(const api::Harness &H, const api::Step *Producer,
+                    StringRef Function) {
+  const auto ClassOf = [](const api::Step &S) {
+    return !S.Products.empty() && api::matches(S.Name, "*_new *_create *_alloc")
+               ? StringRef(S.Name).rsplit('_').first.str() + "_"
+               : "";
+  };
+  if (!Producer || ClassOf(*Producer).empty())
+    return false;
+  std::string Required;
+  unsigned Destructors = 0;
+  for (const api::Step &S : H.Steps) {
+    const std::string Class = ClassOf(S);
+    if (Class.empty() || S.Products[0].Type != Producer->Products[0].Type)
+      continue;
+    Destructors += H.findStep(Class + "free") ||
+                   H.findStep(Class + "destroy") ||
+                   H.findStep(Class + "delete");
+    if (Class.size() > Required.size() &&
+        Function.take_front(Class.size()) == Class)
+      Required = Class;
+  }
+  return Destructors > 1 && Required != ClassOf(*Producer);
 }
 
 class TraceReader {
@@ -181,6 +210,14 @@ private:
                                   Bytes.size())
                               .str();
       Result.HasData |= D.Field == 'd';
+      if (!Result.Entry.empty() && &D == Previous->Draws.data()) {
+        Result.Input = Bytes.take_front(number(1)).str();
+        for (int64_t I = 0; I < std::min<int64_t>(number(3), 1 << 22) &&
+                            Result.Input.size() < 1 << 23;
+             ++I)
+          Result.Input += Bytes.substr(number(1), number(2));
+        Result.Input += Bytes.substr(number(1));
+      }
     }
     if (D.K != api::Draw::Kind::Buffer)
       Value =
@@ -195,6 +232,11 @@ private:
 
   std::string readInteger(const api::Step &S, const api::Draw &D) {
     const int64_t Value = number(1);
+    if (D.Parameter != SIZE_MAX && D.Choices.empty()) {
+      std::vector<std::string> &Arguments = Result.CallSites.back().Arguments;
+      Arguments.resize(std::max(Arguments.size(), D.Parameter + 1));
+      Arguments[D.Parameter] = itostr(Value);
+    }
     if (Result.ExtremeArgument.empty() && D.Field &&
         (Value < 0 || Value > 1 << 16))
       Result.ExtremeArgument = S.Name + " " + D.Name;
@@ -212,6 +254,9 @@ private:
     const Handle &Object = Handles[number(1)];
     if (areOpposite(Object.Producer, S.Function))
       Result.Doubt = "the object may only work in the other direction";
+    if (isOfOtherClass(H, H.findStep(Object.Producer), S.Function))
+      Result.Doubt =
+          "the object may be of another class than the function expects";
     return Object.Code;
   }
 
@@ -237,7 +282,7 @@ private:
   }
 
   void readStep(const api::Step &S) {
-    if (!Rest.split("step ").first.contains("call ")) {
+    if (!Rest.split("step ").first.contains("call\n")) {
       while (!Rest.empty() && !api::matches(Rest.take_front(4), "step end*"))
         Rest = Rest.split('\n').second;
       return;
@@ -249,6 +294,11 @@ private:
           !api::isConstructorName(Previous->Function))))
       Result.Derivation = Previous->Name;
     Previous = &S;
+    Result.CallSites.push_back({S.Name, {}});
+    if (S.Entry != api::EntryKind::None)
+      Result.Entry = S.Name;
+    if (S.Entry == api::EntryKind::Program)
+      Result.LinkFlags = {"-Wl,--wrap=main"};
     if (!PassedMember.empty())
       Result.Doubt =
           "a member that is passed back may have to outlive the call";
@@ -268,9 +318,9 @@ private:
       if (S.Call.empty() || api::matches(Statement, "callback_feed*"))
         Result.Calls.push_back(substitute(Statement, &Spelled::Brief));
     }
-    const int64_t Countdown = take("call", 1) ? number(1) : 0;
+    take("call", 0);
     if (!S.Call.empty())
-      emitCall(S, take("failed", 1) ? Countdown : 0);
+      emitCall(S, take("failed", 2) ? number(2) : 0);
     while (take("free", 1))
       Body += "  free(" + Handles[number(1)].Code + ");\n";
     for (const api::Product &P : S.Products)
@@ -283,6 +333,13 @@ private:
 
   void emitCall(const api::Step &S, int64_t FailingAllocation) {
     std::string Brief = substitute(S.Call, &Spelled::Brief);
+    if (S.Entry == api::EntryKind::FuzzTarget)
+      Brief = S.Function + ": " + Brief;
+    if (S.Entry == api::EntryKind::Program) {
+      const StringRef Line = StringRef(Values["arguments"].Brief).trim('"');
+      Brief = formatv("{0} {1}{2}, where @@ holds {3}", S.Function, Line,
+                      Line.contains("@@") ? "" : " < @@", Values["file"].Brief);
+    }
     if (FailingAllocation) {
       Result.FailedAllocation = Words[1].str();
       Body += "  failing_allocation = " + itostr(FailingAllocation) + ";\n";
@@ -302,9 +359,15 @@ private:
   }
 
   std::string printSource(int64_t Choice) const {
-    std::string Text = "#include <stdint.h>\n#include <stdio.h>\n#include "
-                       "<stdlib.h>\n#include <string.h>\n" +
-                       api::printLibraryDeclarations(H);
+    std::string Text =
+        "#include <stdint.h>\n#include <stdio.h>\n#include "
+        "<stdlib.h>\n#include <string.h>\n" +
+        (Result.Entry.empty() ? api::printLibraryDeclarations(H) : "");
+    const bool IsProgram = !Result.LinkFlags.empty();
+    if (!Result.Entry.empty())
+      Text += IsProgram
+                  ? "int __real_main(int, char **, char **);\n"
+                  : "int LLVMFuzzerTestOneInput(const uint8_t *, size_t);\n";
     for (const auto &[Name, Definition] : H.Callbacks)
       if (StringRef(Body).contains(Name))
         Text += Definition;
@@ -320,7 +383,7 @@ private:
               itostr(Choice) + "; }\n";
     if (Result.Kind == "hang")
       Prologue = "  unsigned alarm(unsigned);\n  alarm(10);\n";
-    if (H.WrapsFuzzTarget)
+    if (!Result.Entry.empty() && !IsProgram)
       Prologue += "  __attribute__((weak)) int LLVMFuzzerInitialize(int *, "
                   "char ***);\n  if (LLVMFuzzerInitialize)\n"
                   "    LLVMFuzzerInitialize(&(int){1}, &(char **){(char "
@@ -331,8 +394,10 @@ private:
           "\nconst char *__lsan_default_options(void) {{ return \"{0}\"; }\n",
           Result.Kind == "leak" ? "use_stacks=0:use_registers=0"
                                 : "detect_leaks=0");
-    return Text + Globals + "\nint main(void) {\n" + Prologue + Body +
-           "  return 0;\n}\n";
+    return Text + Globals +
+           (IsProgram ? "\nint __wrap_main(void) {\n"
+                      : "\nint main(void) {\n") +
+           Prologue + Body + "  return 0;\n}\n";
   }
 
   StringRef Rest;

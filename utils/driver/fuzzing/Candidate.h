@@ -7,8 +7,8 @@
 //     integer N | real X | null | alias | object HANDLE
 //     buffer SIZE                 optionally followed by
 //     data START LENGTH COPIES HEX
-//   call COUNTDOWN                the step makes its call
-//   failed SITE                   an allocation of that call fails
+//   call                          the step makes its call
+//   failed SITE N                 the N-th allocation of that call fails
 //   free HANDLE | result HANDLE
 //   end
 //
@@ -28,8 +28,12 @@ namespace transver {
 struct FaultCandidate {
   std::string Kind; ///< One of `fault_names` in runtime/fuzz/library/faults.h.
   std::string Site; ///< Equal for faults at the same code address.
-  std::string Source;             ///< The reproducer.
-  std::vector<std::string> Calls; ///< Its public calls, abbreviated.
+  std::string Source;                   ///< The reproducer.
+  std::vector<std::string> Calls;       ///< Its public calls, abbreviated.
+  std::vector<api::CallSite> CallSites; ///< Likewise, with the drawn integers.
+  /// The step of the fuzz target or program that it runs, and the input of that.
+  std::string Entry, Input;
+  std::vector<std::string> LinkFlags; ///< What the reproducer needs.
   /// Identifies the code whose allocation fails; empty if none does.
   std::string FailedAllocation;
   /// The latest earlier step that derived an object from another, or changed a

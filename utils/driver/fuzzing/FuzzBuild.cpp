@@ -1,21 +1,104 @@
-//===- FuzzBuild.cpp - Building a library for fuzzing ---------------------===//
+//===- FuzzBuild.cpp - Building a project for fuzzing ---------------------===//
 
 #include "driver/fuzzing/FuzzBuild.h"
 #include "driver/execution/HangDetector.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/support/Clang.h"
+#include "driver/support/CompileCommands.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Target.h"
+#include "driver/support/Terminal.h"
 #include "harness/api/Names.h"
-#include "llvm/ADT/StringExtras.h"
+#include "llvm/Config/llvm-config.h"
+#include "llvm/Object/ObjectFile.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/Path.h"
 #include "llvm/Support/Program.h"
-#include <array>
 
 using namespace llvm;
 
 namespace transver {
+
+namespace {
+
+/// A call that has lost its declaration would truncate its result.
+constexpr char RequireDeclarations[] = "-Werror=implicit-function-declaration";
+
+Error buildError(const Twine &Text) {
+  return createStringError(inconvertibleErrorCode(), Text);
+}
+
+std::string firstErrorIn(StringRef Log) {
+  return Log.split("error: ").second.split('\n').first.str();
+}
+
+/// The external symbols of some object files.
+struct SymbolTable {
+  StringSet<> Defined, Undefined;
+
+  SymbolTable &add(const std::string &Path) {
+    const auto File =
+        expectedToOptional(object::ObjectFile::createObjectFile(Path));
+    if (!File)
+      return *this;
+    for (const object::SymbolRef &Symbol : File->getBinary()->symbols()) {
+      const auto Flags = expectedToOptional(Symbol.getFlags());
+      const auto Name = expectedToOptional(Symbol.getName());
+      if (Flags && Name && *Flags & object::SymbolRef::SF_Global)
+        (*Flags & object::SymbolRef::SF_Undefined ? Undefined : Defined)
+            .insert(*Name);
+    }
+    return *this;
+  }
+  bool needs(StringRef Name) const {
+    return Undefined.count(Name) && !Defined.count(Name);
+  }
+};
+
+StringSet<> undefinedSymbolsIn(StringRef LinkerLog) {
+  StringSet<> Names;
+  for (const StringRef Line :
+       drop_begin(split(LinkerLog, "undefined reference to ")))
+    Names.insert(Line.split('\n').first.trim("`'"));
+  return Names;
+}
+
+/// Removes the part of \p H that has the error \p Message in \p Line of \p Source.
+void removeBrokenPart(api::Harness &H, StringRef Source, StringRef Line,
+                      StringRef Message) {
+  const StringRef Before = Source.take_front(Line.end() - Source.data());
+  const StringRef Step =
+      Before.rsplit("static void step_").second.split('(').first;
+  // The steps that use a broken declaration must go, too.
+  std::string Lost =
+      Message.split("redefinition of '").second.split('\'').first.str();
+  for (auto &[Name, Definition] : H.Callbacks)
+    if (Step.empty() && Line.contains(Name + "(")) {
+      Lost = Name;
+      Definition.clear();
+    }
+  H.removeSteps([&](const api::Step &S) {
+    std::string Code = S.Comment + S.Call + join(S.Setup, ";");
+    for (const api::Draw &D : S.Draws)
+      Code += " " + join(D.Choices, " ");
+    bool IsBroken = S.Name == Step;
+    api::replaceIdentifiers(Code, [&](StringRef Name) {
+      IsBroken |= Step.empty() && Name == Lost;
+      return "";
+    });
+    return IsBroken ? "its call does not compile: " + Message.str() : "";
+  });
+  erase_if(H.Declarations, [&](StringRef Text) {
+    return Step.empty() && is_contained(split(Text, '\n'), Line);
+  });
+  erase_if(H.Headers, [&](const std::string &Path) {
+    return Line == "#include \"" + Path + "\"";
+  });
+}
+
+} // namespace
 
 FuzzBuild::FuzzBuild(Library &L, const TemporaryDirectory &Dir,
                      std::vector<std::string> Automata, std::string Checks,
@@ -23,38 +106,54 @@ FuzzBuild::FuzzBuild(Library &L, const TemporaryDirectory &Dir,
     : L(L), Dir(Dir), Automata(std::move(Automata)), Checks(std::move(Checks)),
       Jobs(Jobs), Deadline(Deadline) {}
 
-static const char NotBuiltInTime[] = "the run ended before it was built";
-
-static Error buildError(const Twine &Text) {
-  return createStringError(inconvertibleErrorCode(), Text);
+Error FuzzBuild::errorOf(const CompilerResult &Result) const {
+  if (Result.Succeeded)
+    return Error::success();
+  return buildError(isOver(Deadline) ? "the run ended before it was built"
+                                     : Result.Diagnostics);
 }
 
-Error FuzzBuild::runCompiler(std::vector<std::string> Flags,
-                             const std::string &Output,
-                             ArrayRef<std::string> PluginOptions) const {
-  Flags.insert(Flags.end(), {"-w", "-Qunused-arguments", "-o", Output});
-  std::vector<std::string> Command;
-  if (!isOver(Deadline) &&
-      clangCommand(clangPath(L.Units[0].Source.Clang), PluginOptions,
-                   lenientFlags(Flags), Command) &&
+CompilerResult
+FuzzBuild::runCompiler(std::vector<std::string> Flags,
+                       const std::string &Output, Caching Cache,
+                       ArrayRef<std::string> PluginOptions) const {
+  Flags = lenientFlags(Flags);
+  Flags.insert(Flags.end(), {"-o", Output});
+  if (!is_contained(Flags, RequireDeclarations))
+    Flags.push_back("-w");
+  const std::string Clang = clangPath(L.Units[0].Source.Clang);
+  std::vector<std::string> Command(1);
+  append_range(Command, Flags);
+  if (!(PluginOptions.empty()
+            ? findClang(Clang, Command[0])
+            : clangCommand(Clang, PluginOptions, Flags, Command)))
+    return {};
+  if (Cache == Caching::Yes)
+    return compileCached(std::move(Command), Output, Deadline);
+  const bool Succeeded =
       runProcess(Command, "", Output + ".log", {Deadline}, {"LC_ALL=C"})
-          .exitedWith(0))
-    return Error::success();
-  return buildError(isOver(Deadline) ? NotBuiltInTime
-                                     : readRegularFile(Output + ".log"));
+          .exitedWith(0);
+  return {Succeeded, readRegularFile(Output + ".log"), {}};
+}
+
+std::vector<std::string> strictArrayFlags(const Library &L) {
+  if (L.HasExactArrays && LLVM_VERSION_MAJOR >= 15)
+    return {"-fstrict-flex-arrays=1"};
+  return {};
 }
 
 std::vector<std::string> FuzzBuild::instrumentationFlags() const {
-  // A project's own fuzz target is built as libFuzzer's users build it.
+  // A fuzz target that the user names is built as libFuzzer's users build it.
   // Assertions stay, since they state what callers must not do.
   std::vector<std::string> Flags = sanitizerFlags(
       Sanitize::Library,
-      {L.Harness.WrapsFuzzTarget ? "-O1" : "-O0", "-gline-tables-only",
-       "-gdwarf-4", "-fno-omit-frame-pointer", "-fno-optimize-sibling-calls",
-       "-fno-lto", "-fno-finite-loops", "-fno-stack-protector", "-fno-common",
-       "-UNDEBUG", "-U_FORTIFY_SOURCE",
-       "-DLLVMFuzzerTestOneInput=transver_fuzz_target", "-include",
+      {L.namesFuzzTarget() ? "-O1" : "-O0", "-gline-tables-only", "-gdwarf-4",
+       "-fno-omit-frame-pointer", "-fno-optimize-sibling-calls", "-fno-lto",
+       "-fno-finite-loops", "-fno-stack-protector", "-fno-common", "-UNDEBUG",
+       "-U_FORTIFY_SOURCE", "-include",
        runtimeDirectory() + "/common/sections.h"});
+  append_range(Flags, L.AssertionFlags);
+  append_range(Flags, strictArrayFlags(L));
   if (definesOverflow(L.Units[0].Source.ClangFlags))
     Flags.push_back("-fwrapv");
   if (!Checks.empty())
@@ -63,134 +162,316 @@ std::vector<std::string> FuzzBuild::instrumentationFlags() const {
 }
 
 std::vector<std::string> FuzzBuild::linkFlags() const {
-  std::vector<std::string> Flags = {"-no-pie",
-                                    "-Wl,--allow-multiple-definition", "-lm"};
+  std::vector<std::string> Flags = {
+      "-no-pie", "-Wl,--allow-multiple-definition,--no-demangle,--as-needed",
+      "-lm"};
   // The default linker takes several times as long for the sanitizers' runtime.
   if (sys::findProgramByName("ld.gold"))
     Flags.push_back("-fuse-ld=gold");
   if (HasUndefinedSymbols)
     Flags.push_back("-Wl,--unresolved-symbols=ignore-all");
-  append_range(Flags, linkerFlags(L.Units[0].Source.ClangFlags));
+  append_range(Flags, L.LinkFlags);
+  if (any_of(L.Units, [](const ProjectUnit &U) { return isCXXFile(U.file()); }))
+    Flags.push_back("-lstdc++");
   return Flags;
 }
 
-Error FuzzBuild::compileUnits() {
-  std::vector<std::string> Errors(L.Units.size());
-  Objects.resize(L.Units.size());
-  inParallel(Objects.size(), Jobs, [&](size_t I) {
-    const LibraryUnit &U = L.Units[I];
-    std::vector<std::string> Flags = U.Source.ClangFlags, Options;
-    if (!Automata.empty()) {
-      Options = Automata;
-      Options.insert(Options.end(),
-                     {"emit=object", "program=parts", "skip=remark"});
-      append_range(Options, U.ProjectOptions);
-    }
-    append_range(Flags, instrumentationFlags());
-    append_range(Flags, sanitizerFlags(Sanitize::AllBlocks, {"-c"}));
-    if (hasHangDetector())
-      append_range(Flags, hangCompilerFlags());
-    Flags.push_back(realPath(U.Source.Files[0]));
-    Objects[I] = Dir.file("unit" + utostr(I) + ".o");
-    Errors[I] = toString(runCompiler(std::move(Flags), Objects[I], Options));
+std::string FuzzBuild::objectOf(size_t Unit) const {
+  return Dir.file("unit" + utostr(Unit) + ".o");
+}
+
+CompilerResult FuzzBuild::compileUnit(const Compilation &Source,
+                                      const std::string &Output) const {
+  std::vector<std::string> Flags = Source.ClangFlags, Options;
+  if (!Automata.empty() && !isCXXFile(Source.Files[0])) {
+    Options = Automata;
+    Options.insert(Options.end(),
+                   {"emit=object", "program=parts", "skip=remark"});
+    (void)addProjectOptions(Source, Options);
+  }
+  append_range(Flags, instrumentationFlags());
+  append_range(Flags, sanitizerFlags(Sanitize::AllBlocks, {"-c"}));
+  if (hasHangDetector())
+    append_range(Flags, hangCompilerFlags());
+  Flags.push_back(realPath(Source.Files[0]));
+  // The cache would not see an edit of an automaton.
+  return runCompiler(std::move(Flags), Output,
+                     Options.empty() ? Caching::Yes : Caching::No, Options);
+}
+
+bool FuzzBuild::compileUnits() {
+  Compiled.assign(L.Units.size(), {});
+  std::atomic<bool> HasFailed = false;
+  inParallel(L.Units.size(), Jobs, [&](size_t I) {
+    if (HasFailed && !L.AssertionFlags.empty())
+      return;
+    const ProjectUnit &U = L.Units[I];
+    const Activity Shown(formatv("{0} ({1} of {2})",
+                                 sys::path::filename(U.file()), I + 1,
+                                 L.Units.size()),
+                         "clang");
+    Compiled[I] = compileUnit(U.Source, objectOf(I));
+    if (!Compiled[I].Succeeded && U.Role < UnitRole::FuzzTarget &&
+        (isCXXFile(U.file()) || indexUnit(U.Source, Deadline).Succeeded))
+      HasFailed = true;
   });
-  const std::string All = isOver(Deadline) ? NotBuiltInTime : join(Errors, "");
-  return All.empty() ? Error::success() : buildError(All);
+  return !HasFailed;
+}
+
+void FuzzBuild::removeEntryPoint(std::string Name, const std::string &Reason) {
+  Omissions.push_back(L.Harness.findStep(Name)->Function + " (" + Reason + ")");
+  L.EntryUnits.erase(Name);
+  erase_if(L.Harness.Steps, [Name = std::move(Name)](const api::Step &S) {
+    return S.Name == Name;
+  });
+}
+
+/// Gives each fuzz target the helpers that define what it needs.
+void FuzzBuild::addHelpers() {
+  for (std::vector<size_t> &Own : make_second_range(L.EntryUnits))
+    for (size_t Next = 0;
+         Next < Own.size() && L.Units[Own[0]].Role == UnitRole::FuzzTarget;
+         ++Next) {
+      SymbolTable Needed;
+      for (const size_t I : Own)
+        Needed.add(objectOf(I));
+      for (size_t I = 0; I < L.Units.size(); ++I)
+        if (L.Units[I].Role == UnitRole::FuzzHelper &&
+            any_of(SymbolTable().add(objectOf(I)).Defined.keys(),
+                   [&](StringRef Name) { return Needed.needs(Name); })) {
+          Own.push_back(I);
+          break;
+        }
+    }
+}
+
+/// Copies the objects of each entry point, with its name before the symbols that
+/// others define too. The library may refer to the rest.
+void FuzzBuild::separateEntryPoints() {
+  if (L.EntryUnits.empty())
+    return;
+  std::map<std::string, SymbolTable> Tables;
+  std::vector<std::pair<std::string, size_t>> Copies;
+  for (const size_t I : L.unitsFor())
+    Tables[""].add(objectOf(I));
+  for (const auto &[Entry, Own] : L.EntryUnits)
+    for (const size_t I : Own) {
+      Tables[Entry].add(objectOf(I));
+      Copies.emplace_back(Entry, I);
+    }
+  StringMap<unsigned> Definitions;
+  for (const SymbolTable &Table : make_second_range(Tables))
+    for (const StringRef Name : Table.Defined.keys())
+      ++Definitions[Name];
+  for (const auto &[Entry, Table] : Tables) {
+    std::string Renamed;
+    for (const StringRef Name : Table.Defined.keys())
+      // Instances of C++'s templates, and the runtimes' symbols, must stay shared.
+      if (api::matches(Name, "main LLVMFuzzer*") ||
+          (Definitions[Name] > 1 && !Tables[""].needs(Name) &&
+           !api::matches(Name, "__* DW.* _ZSt* _ZNS* _ZNKS*")))
+        Renamed += formatv("{0} {1}_{0}\n", Name, Entry);
+    (void)writeWholeFile(Dir.file(Entry + ".symbols"), Renamed);
+  }
+  ErrorOr<std::string> Tool = sys::findProgramByName(
+      "llvm-objcopy", {sys::path::parent_path(builtForClang())});
+  if (!Tool)
+    Tool = sys::findProgramByName("objcopy");
+  inParallel(Tool ? Copies.size() : 0, Jobs, [&](size_t I) {
+    const auto &[Entry, Unit] = Copies[I];
+    // The guards of C++'s static variables must be reset with them.
+    runProcess({*Tool, "--redefine-syms=" + Dir.file(Entry + ".symbols"),
+                "--rename-section=.bss=transver_bss", objectOf(Unit),
+                objectOf(Unit) + Entry + ".o"},
+               "", "/dev/null", {Deadline});
+  });
+  for (const auto &[Entry, Unit] : Copies)
+    if (L.EntryUnits.count(Entry) &&
+        !(Compiled[Unit].Succeeded &&
+          sys::fs::exists(objectOf(Unit) + Entry + ".o")))
+      removeEntryPoint(Entry, Compiled[Unit].Succeeded
+                                  ? "objcopy fails"
+                                  : firstErrorIn(Compiled[Unit].Diagnostics));
 }
 
 Error FuzzBuild::compileHarness() {
+  const std::string Object = Dir.file("harness.o"), File = Object + ".c";
   std::vector<std::string> Flags = L.clientFlags();
   append_range(Flags, instrumentationFlags());
   append_range(Flags, sanitizerFlags(Sanitize::AllBlocks, {"-c"}));
-  Flags.insert(Flags.end(),
-               {"-DTV_EXTERNAL_RUNTIME", "-ferror-limit=0", harnessSource()});
-  while (!L.Harness.Steps.empty()) {
-    const std::string Source = api::printHarness(L.Harness);
-    if (const std::error_code Failure = writeWholeFile(harnessSource(), Source))
+  Flags.insert(Flags.end(), {"-DTV_EXTERNAL_RUNTIME", "-ferror-limit=0",
+                             "-Wno-everything", RequireDeclarations, File});
+  CompilerResult Result;
+  for (std::string Source; !L.Harness.Steps.empty();) {
+    const std::string Previous =
+        std::exchange(Source, api::printHarness(L.Harness));
+    if (Source == Previous)
+      return errorOf(Result);
+    if (const std::error_code Failure = writeWholeFile(File, Source))
       return errorCodeToError(Failure);
-    const std::string Log = toString(runCompiler(Flags, Dir.file("harness.o")));
-    if (Log.empty())
+    if ((Result = runCompiler(Flags, Object, Caching::Yes)).Succeeded)
       return Error::success();
     SmallVector<StringRef, 0> Lines;
     StringRef(Source).split(Lines, '\n');
-    StringMap<std::string> Broken;
-    for (StringRef Line : split(Log, "\n"))
-      if (size_t Number; Line.consume_front(harnessSource() + ":") &&
-                         !Line.consumeInteger(10, Number) &&
-                         Number < Lines.size() && Line.contains("error: "))
-        Broken.insert({StringRef(Source)
-                           .take_front(Lines[Number].data() - Source.data())
-                           .rsplit("static void step_")
-                           .second.split('(')
-                           .first,
-                       "its call does not compile: " +
-                           Line.split("error: ").second.str()});
-    const size_t Before = L.Harness.Steps.size();
-    L.Harness.removeSteps(
-        [&](const api::Step &S) { return Broken.lookup(S.Name); });
-    if (L.Harness.Steps.size() == Before)
-      return buildError(Log);
+    // An error in a header follows the line that includes it.
+    size_t Number = 0;
+    for (const StringRef Line : split(Result.Diagnostics, "\n")) {
+      if (!Line.contains("note: "))
+        (void)Line.split(File + ":").second.consumeInteger(10, Number);
+      if (Line.contains("error: ") && Number && Number <= Lines.size())
+        removeBrokenPart(L.Harness, Source, Lines[Number - 1],
+                         firstErrorIn(Line));
+    }
   }
-  return buildError(api::explainEmptyHarness(L.Harness));
+  return buildError(Omissions.empty() ? api::explainEmptyHarness(L.Harness)
+                                      : Omissions[0]);
 }
 
-Error FuzzBuild::linkFuzzer() const {
+CompilerResult FuzzBuild::linkFuzzer() {
   std::vector<std::string> Flags = {
 #define CHECKED(NAME) "-Wl,--wrap=" #NAME,
-#define ON_ACCESS(NAME) CHECKED(__asan_report_##NAME)
+#define ON_ACCESS(NAME) CHECKED(__asan_report_##NAME##_noabort)
 #define ON_ARITHMETIC(NAME) CHECKED(__ubsan_handle_##NAME)
 #define ON_FATAL(NAME, KIND) CHECKED(NAME)
 #define ON_EXIT(NAME) CHECKED(NAME)
+#define SKIPPED(NAME) CHECKED(NAME)
 #include "runtime/fuzz/library/wrapped.def"
       "-Wl,--whole-archive", besideDriver("libtransver_supervisor.a"),
       "-Wl,--no-whole-archive"};
   if (hasHangDetector())
     append_range(Flags, hangLinkerFlags());
-  append_range(Flags, Objects);
+  append_range(Flags, objectsOf("", {}));
+  for (const auto &[Entry, Own] : L.EntryUnits)
+    for (const size_t I : Own)
+      Flags.push_back(objectOf(I) + Entry + ".o");
   Flags.push_back(Dir.file("harness.o"));
   append_range(Flags, linkFlags());
-  return runCompiler(
+  CompilerResult Result = runCompiler(
       sanitizerFlags({Sanitize::LibFuzzer, Sanitize::Addresses}, Flags),
-      fuzzer());
+      fuzzer(), Caching::No);
+  // A makefile also names the project's own libraries, and those of other systems.
+  const size_t Count = L.LinkFlags.size();
+  erase_if(L.LinkFlags, [&](const std::string &Flag) {
+    const StringRef Log = Result.Diagnostics;
+    return Log.contains("cannot find " + Flag + "\n") ||
+           Log.contains("cannot find " + Flag + ":") ||
+           Log.contains("directory: '" + Flag + "'");
+  });
+  return L.LinkFlags.size() < Count ? linkFuzzer() : Result;
+}
+
+void FuzzBuild::removeUnlinkableSteps(const StringSet<> &Undefined) {
+  const auto FindMissing = [&](const StringSet<> &Needed) -> std::string {
+    for (const StringRef Name : Undefined.keys())
+      if (Needed.count(Name))
+        return "it needs '" + Name.str() + "', which is not defined";
+    return "";
+  };
+  for (const auto &[Entry, Own] : make_early_inc_range(L.EntryUnits)) {
+    SymbolTable Symbols = {
+        {}, {Entry + "_main", Entry + "_LLVMFuzzerTestOneInput"}};
+    for (const size_t I : Own)
+      Symbols.add(objectOf(I));
+    if (const std::string Reason = FindMissing(Symbols.Undefined);
+        !Reason.empty())
+      removeEntryPoint(Entry, Reason);
+  }
+  const api::CallGraph Graph(L.Interface);
+  L.Harness.removeSteps([&](const api::Step &S) {
+    return FindMissing(Graph.reachableFrom(S.Name));
+  });
 }
 
 Error FuzzBuild::buildFuzzer() {
-  if (any_of(L.Units[0].Source.ClangFlags, [](StringRef Flag) {
-        return api::matches(Flag, "-m32 -target --target*");
-      }))
+  if (!selectFlags(L.Units[0].Source.ClangFlags, "-m32 -target --target*")
+           .empty())
     return buildError("it is compiled for another target");
   // The state of an automaton connects calls that are otherwise independent.
   for (api::Step &S : L.Harness.Steps)
     S.IsStateful |= !Automata.empty();
-  if (Error E = compileUnits())
-    return E;
+  if (!compileUnits() && !std::exchange(L.AssertionFlags, {}).empty())
+    compileUnits();
+  if (isOver(Deadline))
+    return errorOf({});
+  addHelpers();
+  separateEntryPoints();
   if (Error E = compileHarness())
     return E;
-  const std::string Log = toString(linkFuzzer());
-  if (Log.empty())
-    return Error::success();
-  const api::CallGraph Graph(L.Interface);
-  L.Harness.removeSteps([&](const api::Step &S) -> std::string {
-    const StringSet<> Reached = Graph.reachableFrom(S.Function);
-    for (const StringRef Line : split(Log, "\n"))
-      if (const StringRef Name =
-              Line.split("undefined reference to ").second.trim("`'");
-          !Name.empty() && Reached.count(Name))
-        return "it needs '" + Name.str() + "', which is not defined";
-    return "";
-  });
+  const CompilerResult Linked = linkFuzzer();
+  const StringSet<> Undefined = undefinedSymbolsIn(Linked.Diagnostics);
+  if (!Undefined.empty() && !L.AssertionFlags.empty()) {
+    // A debug build may have more files than this one.
+    SymbolTable Symbols;
+    for (const size_t I : L.unitsFor())
+      Symbols.add(objectOf(I));
+    if (any_of(Undefined.keys(),
+               [&](StringRef Name) { return Symbols.needs(Name); })) {
+      L.AssertionFlags.clear();
+      return buildFuzzer();
+    }
+  }
+  for (const size_t I : L.unitsFor())
+    if (!Compiled[I].Succeeded)
+      Omissions.push_back(relativeTo(L.Root, L.Units[I].file()) + " (" +
+                          firstErrorIn(Compiled[I].Diagnostics) + ")");
+  if (Undefined.empty())
+    return errorOf(Linked);
+  removeUnlinkableSteps(Undefined);
   HasUndefinedSymbols = true;
   if (Error E = compileHarness())
     return E;
-  return linkFuzzer();
+  return errorOf(linkFuzzer());
 }
 
-Error FuzzBuild::buildReproducer(StringRef Source, bool ReportsHangs) {
-  std::vector<std::string> Flags = L.clientFlags();
-  append_range(Flags, instrumentationFlags());
-  const std::string Client = reproducer() + ".c";
-  if (const std::error_code Failure = writeWholeFile(Client, Source))
+std::vector<std::string> FuzzBuild::objectsOf(const std::string &Entry,
+                                              const Variant &Code) const {
+  std::vector<std::string> Objects;
+  std::vector<std::pair<Compilation, std::string>> Missing;
+  const auto AddOld = [&](const Compilation &Source,
+                          const std::string &Object) {
+    if (const std::optional<Compilation> Old = Code.BaseOf->inBase(Source);
+        Old && !sys::fs::exists(Objects.emplace_back(Object)))
+      Missing.emplace_back(*Old, Object);
+  };
+  for (const size_t I : L.unitsFor(Entry)) {
+    const Compilation &Source = L.Units[I].Source;
+    const std::vector<std::string> &Inputs = Compiled[I].Inputs;
+    if (Code.BaseOf && (Inputs.empty() || Code.BaseOf->touches(Inputs)))
+      AddOld(Source, objectOf(I) + "-base.o");
+    else if (!Code.PlainFile.empty() &&
+             any_of(Inputs, [&](const std::string &File) {
+               return sys::fs::equivalent(File, Code.PlainFile);
+             }))
+      runCompiler(withInput(Source, {"-c", "-g"}),
+                  Objects.emplace_back(objectOf(I) + "-plain.o"), Caching::Yes);
+    else if (Compiled[I].Succeeded)
+      Objects.push_back(objectOf(I));
+  }
+  for (size_t I = 0; Code.BaseOf && I < Code.BaseOf->Deleted.size(); ++I)
+    AddOld(L.sourceLike(Code.BaseOf->Deleted[I]),
+           Dir.file("deleted" + utostr(I) + ".o"));
+  inParallel(Missing.size(), Jobs, [&](size_t I) {
+    compileUnit(Missing[I].first, Missing[I].second);
+  });
+  erase_if(Objects,
+           [](const std::string &Path) { return !sys::fs::exists(Path); });
+  return Objects;
+}
+
+Error FuzzBuild::buildReproducer(const FaultCandidate &Candidate,
+                                 bool ReportsHangs, const Variant &Code) {
+  std::vector<std::string> Objects = objectsOf(Candidate.Entry, Code);
+  Compilation Client = {{reproducer() + ".c"}, L.clientFlags(), "", ""};
+  if (const std::error_code Failure = writeWholeFile(
+          Client.Files[0],
+          Code.BaseOf
+              ? Code.BaseOf->movePaths(Candidate.Source, Code.BaseOf->baseDir())
+              : Candidate.Source))
     return errorCodeToError(Failure);
+  std::vector<std::string> Flags =
+      (Code.BaseOf ? Code.BaseOf->inBase(Client).value_or(Client) : Client)
+          .ClangFlags;
+  append_range(Flags, instrumentationFlags());
   Flags.push_back("-O0");
   if (hasHangDetector())
     append_range(Flags, hangLinkerFlags());
@@ -198,12 +479,15 @@ Error FuzzBuild::buildReproducer(StringRef Source, bool ReportsHangs) {
     Flags.insert(Flags.end(),
                  {"-Wl,--whole-archive", besideDriver("libtransver_rt.a"),
                   "-Wl,--no-whole-archive"});
-  // The library comes first, so that its definitions win over tentative ones in
-  // its headers. The automaton takes the addresses of inline functions.
+  // The order is that of Library::buildArguments().
+  Objects.insert(Candidate.Entry.empty() ? Objects.end() : Objects.begin(),
+                 Client.Files[0]);
   append_range(Flags, Objects);
-  Flags.insert(Flags.end(), {Client, "-Wl,--unresolved-symbols=ignore-all"});
+  // The automaton takes the addresses of inline functions.
+  Flags.push_back("-Wl,--unresolved-symbols=ignore-all");
+  append_range(Flags, Candidate.LinkFlags);
   append_range(Flags, linkFlags());
-  return runCompiler(std::move(Flags), reproducer());
+  return errorOf(runCompiler(std::move(Flags), reproducer(), Caching::No));
 }
 
 std::pair<ProcessStatus, std::string>

@@ -1,16 +1,22 @@
-//===- FuzzBuild.h - Building a library for fuzzing -------------*- C++ -*-===//
+//===- FuzzBuild.h - Building a project for fuzzing -------------*- C++ -*-===//
 //
-// The library is compiled once, with sanitizers, coverage and loop counters. Both the fuzzer
-// and the reproducers link these objects. They are not optimized, because the
-// optimizer deletes invalid reads, leaks and infinite loops.
+// Each unit is compiled once, with sanitizers, coverage and loop counters, and is
+// kept in the cache. Both the fuzzer and the reproducers link these objects. They
+// are not optimized, because the optimizer deletes invalid reads, leaks and
+// infinite loops, and takes several times as long.
+//
+// The fuzzer holds all programs and fuzz targets, with their clashing symbols
+// renamed. A reproducer holds only one, unchanged.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_FUZZING_FUZZBUILD_H
 #define TRANSVER_DRIVER_FUZZING_FUZZBUILD_H
 
+#include "driver/fuzzing/Candidate.h"
 #include "driver/fuzzing/Library.h"
-#include "driver/support/Process.h"
+#include "driver/project/Change.h"
+#include "driver/support/CompileCache.h"
 
 namespace transver {
 
@@ -23,11 +29,21 @@ public:
             unsigned Jobs, Clock::time_point Deadline);
 
   /// Builds fuzzer(). Removes from the harness the steps that do not compile or
-  /// link.
+  /// link, and from the library the flags that do not work.
   llvm::Error buildFuzzer();
-  /// Builds reproducer() from \p Source. With \p ReportsHangs, it aborts
-  /// in an infinite loop or recursion.
-  llvm::Error buildReproducer(llvm::StringRef Source, bool ReportsHangs);
+  /// Describes the units and entry points that buildFuzzer() had to leave out.
+  std::vector<std::string> Omissions;
+
+  /// A version of the code that a reproducer runs. By default, the fuzzer's.
+  struct Variant {
+    Change *BaseOf = nullptr; ///< If set, the base commit of this change.
+    /// If not empty, the units with this file get the project's own flags.
+    std::string PlainFile;
+  };
+  /// Builds reproducer() for \p Candidate. With \p ReportsHangs, it aborts in an
+  /// infinite loop or recursion.
+  llvm::Error buildReproducer(const FaultCandidate &Candidate,
+                              bool ReportsHangs, const Variant &Code);
   /// Runs \p Command in the sandbox, and returns what it printed. Thread-safe
   /// for different \p LogName.
   std::pair<ProcessStatus, std::string>
@@ -38,20 +54,31 @@ public:
   Clock::time_point deadline() const { return Deadline; }
   std::string fuzzer() const { return Dir.file("fuzzer"); }
   std::string reproducer() const { return Dir.file("reproducer"); }
-  std::string harnessSource() const { return Dir.file("harness.c"); }
   /// The sandbox may write to "corpus", "candidates" and "state".
   std::string writable(llvm::StringRef Name) const {
     return Dir.file("out/" + Name.str());
   }
 
 private:
-  /// Runs Clang to produce \p Output. Returns its diagnostics as an error.
-  llvm::Error runCompiler(std::vector<std::string> Flags,
-                          const std::string &Output,
-                          llvm::ArrayRef<std::string> PluginOptions = {}) const;
-  llvm::Error compileUnits();
+  enum class Caching { No, Yes };
+  CompilerResult
+  runCompiler(std::vector<std::string> Flags, const std::string &Output,
+              Caching Cache,
+              llvm::ArrayRef<std::string> PluginOptions = {}) const;
+  CompilerResult compileUnit(const Compilation &Source,
+                             const std::string &Output) const;
+  std::string objectOf(size_t Unit) const;
+  /// Returns false if our flags break a unit of the library or of a program.
+  bool compileUnits();
+  void removeEntryPoint(std::string Name, const std::string &Reason);
+  void addHelpers();
+  void separateEntryPoints();
   llvm::Error compileHarness();
-  llvm::Error linkFuzzer() const;
+  CompilerResult linkFuzzer();
+  void removeUnlinkableSteps(const llvm::StringSet<> &Undefined);
+  llvm::Error errorOf(const CompilerResult &Result) const;
+  std::vector<std::string> objectsOf(const std::string &Entry,
+                                     const Variant &Code) const;
   std::vector<std::string> instrumentationFlags() const;
   std::vector<std::string> linkFlags() const;
 
@@ -61,9 +88,12 @@ private:
   const std::string Checks; ///< A result of undefinedChecks().
   const unsigned Jobs;
   const Clock::time_point Deadline;
-  std::vector<std::string> Objects;
+  std::vector<CompilerResult> Compiled; ///< For each unit.
   bool HasUndefinedSymbols = false;
 };
+
+/// Returns the flags that extend the check of indices to a struct's last array.
+std::vector<std::string> strictArrayFlags(const Library &L);
 
 } // namespace transver
 

@@ -1,144 +1,227 @@
-//===- Library.cpp - The sources of a library under test ------------------===//
+//===- Library.cpp - The code under test, and how to run it ---------------===//
 
 #include "driver/fuzzing/Library.h"
-#include "driver/execution/Samples.h"
-#include "driver/support/Clang.h"
-#include "driver/support/Files.h"
+#include "driver/execution/Sandbox.h"
+#include "driver/project/SourceScan.h"
+#include "driver/support/CompileCache.h"
+#include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
-#include "driver/support/Process.h"
+#include "driver/support/Target.h"
+#include "driver/support/Terminal.h"
 #include "harness/api/Names.h"
-#include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
-#include "llvm/Support/Regex.h"
+#include <set>
 
 using namespace llvm;
 
 namespace transver {
 
-void enableImplementation(CheckRequest &Request) {
-  for (const std::string &File : Request.Files) {
-    if (sys::path::extension(File) != ".h")
-      continue;
-    Request.ClangFlags.push_back("-xc");
-    const std::string Text = readRegularFile(realPath(File));
-    if (SmallVector<StringRef> Groups;
-        Regex("# *if(def| +defined)[ (]*([A-Z0-9_]+_IMPL(EMENTATION)?)[^A-Z_]")
-            .match(Text, &Groups))
-      Request.ClangFlags.push_back("-D" + Groups[2].str());
+std::vector<size_t> Library::unitsFor(const std::string &Entry) const {
+  std::vector<size_t> Indices;
+  for (size_t I = 0; I < Units.size(); ++I)
+    if (Units[I].Role == UnitRole::Library ||
+        Units[I].Role == UnitRole::Vendored)
+      Indices.push_back(I);
+  if (!Entry.empty())
+    append_range(Indices, EntryUnits.at(Entry));
+  return Indices;
+}
+
+std::vector<std::string>
+Library::buildArguments(const std::string &Client,
+                        const std::string &Entry) const {
+  std::vector<std::string> Words = AssertionFlags, Files;
+  for (const size_t I : unitsFor(Entry)) {
+    addPreprocessorFlags(selectFlags(Units[I].Source.ClangFlags, "-DNDEBUG*",
+                                     /*Matching=*/false),
+                         Words);
+    // The client of a header-only library includes its implementation.
+    if (sys::path::extension(Units[I].file()) != ".h")
+      Files.push_back(realPath(Units[I].file()));
   }
-}
-
-std::vector<std::string> Library::clientFlags() const {
-  std::vector<std::string> Flags;
-  StringSet<> Seen;
-  for (const LibraryUnit &U : Units)
-    for (auto It = U.Source.ClangFlags.begin(), End = U.Source.ClangFlags.end();
-         It != End; ++It) {
-      std::string Flag = *It;
-      if (api::matches(Flag, "-I -D -U -isystem -iquote -idirafter -include") &&
-          It + 1 != End)
-        Flag += *++It;
-      if (api::matches(
-              Flag, "-I* -D* -U* -i* -m* -f*-char -fshort-* -fpack* -fms-*") &&
-          !api::matches(Flag, "-D*_IMPL* -DNDEBUG*") &&
-          Seen.insert(Flag).second)
-        Flags.push_back(Flag);
-    }
-  return Flags;
-}
-
-std::vector<std::string> Library::sourceArguments() const {
-  std::vector<std::string> Words;
-  // The client of a header-only library includes its implementation.
-  for (const LibraryUnit &U : Units)
-    if (sys::path::extension(U.Source.Files[0]) != ".h")
-      Words.push_back(realPath(U.Source.Files[0]));
-  copy_if(
-      Units[0].Source.ClangFlags, std::back_inserter(Words),
-      [](StringRef Flag) { return api::matches(Flag, "-l* -L* -D*_IMPL*"); });
+  // The first definition wins. A fuzz target may have a main(), and a header may
+  // have tentative definitions.
+  if (!Client.empty())
+    Files.insert(Entry.empty() ? Files.end() : Files.begin(), Client);
+  append_range(Words, Files);
+  append_range(Words, LinkFlags);
   Words.push_back("-lm");
+  if (any_of(Files, isCXXFile))
+    Words.push_back("-lstdc++");
   return Words;
 }
 
-/// Returns patterns for the headers that CMake's install script in \p Dir and
-/// those in its subdirectories install.
-static std::string installedHeaders(const std::string &Dir) {
-  const std::string Script = readRegularFile(Dir + "/cmake_install.cmake");
-  std::string Patterns;
-  for (const StringRef Command : drop_begin(split(Script, "file(INSTALL "))) {
-    const auto [Options, Files] = Command.split(')').first.split(" FILES");
-    if (Options.contains("/include"))
-      for (const StringRef Path : split(Files, "\""))
-        if (sys::path::is_absolute(Path))
-          Patterns += sys::fs::is_directory(Path)
-                          ? realPath(Path) + "/* "
-                          : "*/" + sys::path::filename(Path).str() + " ";
-  }
-  if (!Script.empty())
-    for (const std::string &Entry : listDirectory(Dir))
-      if (!sys::fs::is_symlink_file(Entry))
-        Patterns += installedHeaders(Entry);
-  return Patterns;
-}
+namespace {
 
-static std::string installedHeadersOfBuild(const CheckRequest &Request) {
-  std::string Build = Request.Database;
-  if (sys::fs::is_directory(Build))
-    Build += "/compile_commands.json";
-  return Build.empty()
-             ? ""
-             : installedHeaders(sys::path::parent_path(realPath(Build)).str());
-}
+class LibraryLoader {
+public:
+  LibraryLoader(const CheckRequest &Request, const Project &P,
+                Clock::time_point Deadline)
+      : Request(Request), P(P), Deadline(Deadline) {}
 
-std::optional<Library> loadLibrary(const CheckRequest &Request,
-                                   std::vector<LibraryUnit> Units,
-                                   Clock::time_point Deadline) {
-  TemporaryDirectory Dir;
-  if (!Dir.createOrReport())
-    return std::nullopt;
-  Library L;
-  std::vector<std::string> Files;
-  for (const LibraryUnit &U : Units)
-    Files.push_back(U.Source.Files[0]);
-  L.Root = projectRoot(Files);
-  std::vector<api::Interface> Descriptions;
-  for (LibraryUnit &U : Units) {
-    const bool IsNamed = is_contained(Request.Files, U.Source.Files[0]);
-    if (!IsNamed && isTestName(relativeTo(L.Root, realPath(U.Source.Files[0]))))
-      continue;
-    std::vector<std::string> Options = U.ProjectOptions;
-    Options.insert(Options.end(),
-                   {"harness=interface", "output=" + Dir.file("unit")});
-    api::Interface Unit;
-    json::Path::Root Ignored;
-    const bool IsParsed =
-        runOnInputUntil(U.Source, Options, {"-fsyntax-only", "-w", "-UNDEBUG"},
-                        Dir.file("log"), Deadline);
+  std::optional<Library> run(bool IsForSandbox) {
+    static_cast<Project &>(L) = P;
+    describeLibrary();
     if (isOver(Deadline))
       return Library();
-    errs() << readRegularFile(Dir.file("log"));
-    if (!IsParsed || !fromJSON(objectIn(Dir.file("unit")), Unit, Ignored))
-      continue;
-    if (any_of(Unit.Functions, [&](const api::Function &F) {
-          return F.Name == "main" || F.Name == "tv_enter" ||
-                 (!IsNamed && F.Name == "LLVMFuzzerTestOneInput");
-        }))
-      continue;
-    Descriptions.push_back(std::move(Unit));
-    L.Units.push_back(std::move(U));
+    const bool CallsFunctions =
+        !L.namesFuzzTarget() && (P.HasPublicInterface || !IsForSandbox);
+    Expected<api::Harness> Plan = api::planHarness(
+        L.Interface, !CallsFunctions ? api::CalledFunctions::None
+                     : IsForSandbox && !isSandboxOff()
+                         ? api::CalledFunctions::All
+                         : api::CalledFunctions::Harmless);
+    if (!Plan) {
+      fail(toString(Plan.takeError()));
+      return std::nullopt;
+    }
+    L.Harness = std::move(*Plan);
+    L.Harness.FailsAllocations =
+        Request.MallocMayFail.value_or(L.Harness.FailsAllocations);
+    for (const StringRef Flag :
+         selectFlags(P.clientFlags(), "-D*BUILDING* -D*_EXPORTS"))
+      L.Harness.PrivateMacros.push_back(
+          Flag.drop_front(2).split('=').first.str());
+    readClients();
+    if (IsForSandbox) {
+      addEntryPoints();
+      enableAssertions();
+    }
+    return std::move(L);
   }
-  L.Interface = api::link(std::move(Descriptions));
-  L.Interface.InstalledHeaders = installedHeadersOfBuild(Request);
-  Expected<api::Harness> Plan = api::planHarness(L.Interface);
-  if (!Plan) {
-    fail(toString(Plan.takeError()));
-    return std::nullopt;
+
+private:
+  /// Returns nothing if \p U does not compile. Thread-safe.
+  std::optional<api::Interface> describe(const ProjectUnit &U) {
+    const Activity Shown(sys::path::filename(U.file()).str(), "clang");
+    const UnitIndex Result = indexUnit(U.Source, Deadline);
+    const auto JSON = expectedToOptional(json::parse(Result.Interface));
+    api::Interface Unit;
+    if (json::Path::Root Ignored; !JSON || !fromJSON(*JSON, Unit, Ignored))
+      return std::nullopt;
+    const std::lock_guard<std::mutex> Held(Lock);
+    if (U.Role != UnitRole::Test)
+      Inputs.insert(Result.Inputs.begin(), Result.Inputs.end());
+    return Unit;
   }
-  L.Harness = std::move(*Plan);
-  if (Request.MallocMayFail.has_value())
-    L.Harness.FailsAllocations = *Request.MallocMayFail;
-  return L;
+
+  void describeLibrary() {
+    std::vector<api::Interface> Descriptions(L.Units.size());
+    inParallel(L.Units.size(), Request.jobs(), [&](size_t I) {
+      ProjectUnit &U = L.Units[I];
+      if (U.Role != UnitRole::Library || !U.isChecked())
+        return;
+      std::optional<api::Interface> Unit = describe(U);
+      const auto Defines = [&](StringRef Name) {
+        return any_of(Unit->Functions,
+                      [&](const api::Function &F) { return F.Name == Name; });
+      };
+      if (!Unit || Defines("main") || Defines("tv_enter")) {
+        U.Role = UnitRole::Ignored;
+        return;
+      }
+      if (Defines(FuzzEntryPoint))
+        U = {U.Source, UnitRole::FuzzTarget, sys::path::stem(U.file()).str()};
+      Descriptions[I] = std::move(*Unit);
+    });
+    erase_if(L.Units,
+             [](const ProjectUnit &U) { return U.Role >= UnitRole::Test; });
+    L.Interface = api::link(std::move(Descriptions));
+    L.Interface.InstalledHeaders = P.InstalledHeaders;
+    // The array of such a struct is declared with a token length.
+    L.HasExactArrays = none_of(L.Interface.Records, [](const api::Record &R) {
+      return !R.IsSystem && !R.Members.empty() &&
+             R.Members.back().Ty.Length > 1 && R.Members.back().Ty.Length <= 32;
+    });
+  }
+
+  /// Parses the tests, examples and programs that name the most public functions.
+  /// All of them could take longer than the library itself.
+  void readClients() {
+    if (L.Harness.Steps.empty())
+      return;
+    std::vector<std::pair<const ProjectUnit *, std::set<const api::Step *>>>
+        Clients;
+    for (const ProjectUnit &U : P.Units) {
+      if ((U.Role != UnitRole::Test && U.Role != UnitRole::Program) ||
+          isCXXFile(U.file()))
+        continue;
+      auto &Named =
+          Clients.emplace_back(&U, std::set<const api::Step *>()).second;
+      const std::string Text = readTrustedFile(U.file());
+      for (const StringRef Part : split(Text, '('))
+        Named.insert(L.Harness.findStep(Part.rtrim().substr(
+            Part.rtrim().find_last_of(" \t\n!*=,);{") + 1)));
+      Named.erase(nullptr);
+    }
+    std::vector<const ProjectUnit *> Chosen;
+    DenseMap<const api::Step *, unsigned> Seen;
+    const auto Gain = [&](const auto &Client) {
+      unsigned Sum = 0;
+      for (const api::Step *S : Client.second)
+        Sum += 64 >> std::min(2 * Seen[S], 8u);
+      return Sum;
+    };
+    while (!Clients.empty() && Chosen.size() < 16 + L.Units.size() / 8) {
+      const auto Best = std::max_element(
+          Clients.begin(), Clients.end(),
+          [&](const auto &A, const auto &B) { return Gain(A) < Gain(B); });
+      if (!Gain(*Best))
+        break;
+      Chosen.push_back(Best->first);
+      for (const api::Step *S : std::exchange(Best->second, {}))
+        ++Seen[S];
+    }
+    std::vector<api::Interface> Descriptions(Chosen.size());
+    inParallel(Chosen.size(), Request.jobs(), [&](size_t I) {
+      Descriptions[I] = describe(*Chosen[I]).value_or(api::Interface());
+    });
+    for (const api::Interface &Client : Descriptions)
+      L.Usage.addClient(Client, L.Harness);
+  }
+
+  void addEntryPoints() {
+    std::map<std::pair<UnitRole, std::string>, std::vector<size_t>> ByTarget;
+    for (size_t I = 0; I < L.Units.size(); ++I)
+      ByTarget[{L.Units[I].Role, L.Units[I].Target}].push_back(I);
+    for (const auto &[Target, Indices] : ByTarget)
+      if (Target.first == UnitRole::Program ||
+          Target.first == UnitRole::FuzzTarget)
+        L.EntryUnits[L.Harness.addEntryPoint(Target.first == UnitRole::Program
+                                                 ? api::EntryKind::Program
+                                                 : api::EntryKind::FuzzTarget,
+                                             Target.second)] = Indices;
+  }
+
+  void enableAssertions() {
+    std::set<std::string> Macros;
+    for (const std::string &File : Inputs)
+      if (sys::path::is_relative(relativeTo(P.Root, realPath(File))))
+        for (std::string &Macro : assertionSwitches(readTrustedFile(File)))
+          Macros.insert(std::move(Macro));
+    // The user's or the build's own choice prevails.
+    const std::vector<std::string> Flags = P.clientFlags();
+    for (const std::string &Macro : Macros)
+      if (selectFlags(Flags,
+                      "-U" + Macro + " -D" + Macro + " -D" + Macro + "=*")
+              .empty())
+        L.AssertionFlags.push_back("-D" + Macro);
+  }
+
+  const CheckRequest &Request;
+  const Project &P;
+  const Clock::time_point Deadline;
+  std::mutex Lock;
+  std::set<std::string> Inputs; ///< The sources and headers of the library.
+  Library L;
+};
+
+} // namespace
+
+std::optional<Library> loadLibrary(const CheckRequest &Request,
+                                   const Project &P, bool IsForSandbox,
+                                   Clock::time_point Deadline) {
+  return LibraryLoader(Request, P, Deadline).run(IsForSandbox);
 }
 
 } // namespace transver

@@ -1,47 +1,54 @@
-//===- Library.h - The sources of a library under test ----------*- C++ -*-===//
+//===- Library.h - The code under test, and how to run it -------*- C++ -*-===//
 //
-// A build also compiles tests, examples and tools. They are not part of the
-// library, but their data makes good seeds (Seeds.h).
+// Code is reached in three ways: through the project's fuzz targets, through the
+// main() of its programs, and through generated calls of its public functions.
+// Each is a step of one harness, so that they share one build and its coverage.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_FUZZING_LIBRARY_H
 #define TRANSVER_DRIVER_FUZZING_LIBRARY_H
 
+#include "driver/project/Project.h"
 #include "driver/support/Paths.h"
-#include "driver/support/Process.h"
-#include "driver/support/Request.h"
-#include "harness/api/Harness.h"
-#include <optional>
+#include "harness/api/Usage.h"
 
 namespace transver {
 
-struct LibraryUnit {
-  Compilation Source;                      ///< One file and its compiler flags.
-  std::vector<std::string> ProjectOptions; ///< Plugin options from `.transver`.
-};
-
-struct Library {
-  std::vector<LibraryUnit> Units;
-  std::string Root; ///< The project's top directory, as an absolute path.
+/// A project without the units that are never linked, such as tests.
+struct Library : Project {
   api::Interface Interface;
   api::Harness Harness;
+  api::Usage Usage;
+  /// For the step of each fuzz target and program, the indices of its own units.
+  std::map<std::string, std::vector<size_t>> EntryUnits;
+  /// The flags that switch on the assertions that the build disables.
+  std::vector<std::string> AssertionFlags;
+  /// No struct seems to be allocated with more room for its last array.
+  bool HasExactArrays = true;
 
-  /// Returns the flags with which a client of the library is compiled.
-  std::vector<std::string> clientFlags() const;
-  /// Returns the further arguments that build the library into that client.
-  std::vector<std::string> sourceArguments() const;
+  /// Returns true if the user has named the file of a fuzz target, and so asks for
+  /// that alone.
+  bool namesFuzzTarget() const {
+    return !IsWholeBuild && llvm::any_of(Units, [](const ProjectUnit &U) {
+      return U.Role == UnitRole::FuzzTarget;
+    });
+  }
+  /// Returns the indices of the units that are linked with each client, followed
+  /// by those of the step \p Entry, if it is not empty.
+  std::vector<size_t> unitsFor(const std::string &Entry = "") const;
+  /// Returns the compiler's arguments that build unitsFor(Entry), and \p Client
+  /// unless it is empty, in one command.
+  std::vector<std::string> buildArguments(const std::string &Client = "",
+                                          const std::string &Entry = "") const;
 };
 
-/// Selects the library among \p Units and plans its harness, which may have no
-/// steps. Returns nothing after reporting an error. The library is empty if \p Deadline passes.
+/// Plans the harness for \p P, which may have no steps. Unless \p IsForSandbox, it
+/// only has calls that seem harmless. Returns nothing after reporting an error.
+/// The library is empty if \p Deadline passes.
 std::optional<Library> loadLibrary(const CheckRequest &Request,
-                                   std::vector<LibraryUnit> Units,
+                                   const Project &P, bool IsForSandbox,
                                    Clock::time_point Deadline);
-
-/// If the input is a header-only library, adds the flags that compile its
-/// implementation.
-void enableImplementation(CheckRequest &Request);
 
 } // namespace transver
 

@@ -1,46 +1,94 @@
 //===- LineCoverage.cpp - Line coverage of a fuzzing campaign -------------===//
 
 #include "driver/fuzzing/LineCoverage.h"
+#include "driver/support/Paths.h"
 #include "llvm/DebugInfo/DWARF/DWARFContext.h"
+#include "llvm/DebugInfo/DWARF/DWARFDebugLine.h"
+#include "llvm/DebugInfo/DWARF/DWARFUnit.h"
 #include "llvm/Object/ObjectFile.h"
-#include "llvm/Object/SymbolSize.h"
-#include <map>
 
 using namespace llvm;
 
 namespace transver {
 
-FunctionCoverage measureLineCoverage(const std::string &Executable,
-                                     const CampaignState &State) {
-  std::map<uint64_t, bool> Blocks;
-  for (size_t I = 0; I < State.BlockCount && I < CampaignMaxBlocks; ++I)
-    Blocks[State.Addresses[I]] |= State.IsCovered[I] != 0;
-  FunctionCoverage Result;
+BlockLines::BlockLines(const std::string &Executable) {
   const auto File =
       expectedToOptional(object::ObjectFile::createObjectFile(Executable));
   if (!File)
-    return Result;
+    return;
+  std::vector<std::pair<uint64_t, unsigned>> Blocks;
+  for (const object::SectionRef &Section : File->getBinary()->sections()) {
+    const auto Name = expectedToOptional(Section.getName()),
+               Table = expectedToOptional(Section.getContents());
+    if (!Name || *Name != "__sancov_pcs" || !Table)
+      continue;
+    struct {
+      uintptr_t Address, IsEntry;
+    } Block;
+    for (size_t I = 0;
+         I < std::min<size_t>(Table->size() / sizeof Block, CampaignMaxBlocks);
+         ++I) {
+      memcpy(&Block, Table->data() + I * sizeof Block, sizeof Block);
+      Blocks.emplace_back(Block.Address, I);
+      EntryOf.push_back(Block.IsEntry || !I ? I : EntryOf.back());
+    }
+  }
+  llvm::sort(Blocks);
   const std::unique_ptr<DWARFContext> Debug =
       DWARFContext::create(*File->getBinary());
-  for (const auto &[Symbol, Size] :
-       object::computeSymbolSizes(*File->getBinary())) {
-    const auto Begin = expectedToOptional(Symbol.getAddress());
-    const auto Name = expectedToOptional(Symbol.getName());
-    if (!Begin || !Name || !Size || !Blocks.count(*Begin))
+  for (const std::unique_ptr<DWARFUnit> &Unit : Debug->compile_units()) {
+    const DWARFDebugLine::LineTable *Table =
+        Debug->getLineTableForUnit(Unit.get());
+    if (!Table)
       continue;
-    std::map<unsigned, bool> Lines;
-    for (const auto &[Address, Where] : Debug->getLineInfoForAddressRange(
-             {*Begin, object::SectionedAddress::UndefSection}, Size))
-      if (Where.Line && Address >= *Begin)
-        Lines[Where.Line] |= std::prev(Blocks.upper_bound(Address))->second;
-    const DILineInfoTable Entry = Debug->getLineInfoForAddressRange(
-        {*Begin, object::SectionedAddress::UndefSection}, 1,
-        DILineInfoSpecifier::FileLineInfoKind::AbsoluteFilePath);
-    for (const auto &Line : Lines)
-      Result[*Name][Entry.empty() ? "" : Entry[0].second.FileName] +=
-          {Line.second, 1};
+    std::map<unsigned, std::vector<std::pair<unsigned, unsigned>>> ByFile;
+    for (const DWARFDebugLine::Row &Row : Table->Rows)
+      if (const auto Next =
+              upper_bound(Blocks, std::pair(Row.Address.Address, ~0u));
+          Row.Line && !Row.EndSequence && Next != Blocks.begin())
+        ByFile[Row.File].emplace_back(Row.Line, Next[-1].second);
+    for (auto &[Index, Own] : ByFile)
+      if (std::string Path; Table->getFileNameByIndex(
+              Index, Unit->getCompilationDir(),
+              DILineInfoSpecifier::FileLineInfoKind::AbsoluteFilePath, Path))
+        std::unique_copy(Own.begin(), Own.end(),
+                         std::back_inserter(Rows[realPath(Path)]));
+  }
+}
+
+LineCoverage BlockLines::coverage(const CampaignState &State) const {
+  LineCoverage Result;
+  for (const auto &[File, Own] : Rows) {
+    std::map<unsigned, bool> &IsCovered = Result[File];
+    for (const auto &[Line, Block] : Own)
+      IsCovered[Line] |= State.IsCovered[Block] != 0;
   }
   return Result;
+}
+
+void BlockLines::markChange(const Change &Reviewed,
+                            CampaignState &State) const {
+  const auto Raise = [&](unsigned Block, uint8_t Level) {
+    State.Proximity[Block] = std::max(State.Proximity[Block], Level);
+  };
+  std::set<unsigned> Functions;
+  for (const auto &[File, Own] : Rows)
+    for (const Lines &Part : Reviewed.linesOf(File)) {
+      // A changed declaration or a deleted check acts on the code that follows.
+      unsigned Last = UINT_MAX;
+      for (const unsigned Line : make_first_range(Own))
+        if (Line >= Part.Last)
+          Last = std::min(Last, Line);
+      for (const auto &[Line, Block] : Own) {
+        const bool IsChanged = Part.First <= Line && Line <= Last;
+        Raise(Block, IsChanged ? CampaignChangedLine : CampaignChangedFile);
+        if (IsChanged)
+          Functions.insert(EntryOf[Block]);
+      }
+    }
+  for (unsigned Block = 0; Block < EntryOf.size(); ++Block)
+    if (Functions.count(EntryOf[Block]))
+      Raise(Block, CampaignChangedFunction);
 }
 
 } // namespace transver

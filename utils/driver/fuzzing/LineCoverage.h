@@ -10,27 +10,29 @@
 #ifndef TRANSVER_DRIVER_FUZZING_LINECOVERAGE_H
 #define TRANSVER_DRIVER_FUZZING_LINECOVERAGE_H
 
+#include "driver/project/Change.h"
 #include "runtime/fuzz/library/shared-state.h"
-#include "llvm/ADT/StringMap.h"
-#include <map>
-#include <string>
 
 namespace transver {
 
-struct LineCounts {
-  unsigned Covered = 0, Total = 0;
-  void operator+=(LineCounts More) {
-    Covered += More.Covered;
-    Total += More.Total;
-  }
+/// Whether each line with code was executed, by canonical path and line number.
+using LineCoverage = std::map<std::string, std::map<unsigned, bool>>;
+
+/// The source lines of each basic block of a fuzzer.
+class BlockLines {
+public:
+  /// \p Executable must not be position-independent.
+  explicit BlockLines(const std::string &Executable);
+
+  LineCoverage coverage(const CampaignState &State) const;
+  /// Sets State.Proximity.
+  void markChange(const Change &Reviewed, CampaignState &State) const;
+
+private:
+  /// For each file, pairs of a line and the index of a block.
+  std::map<std::string, std::vector<std::pair<unsigned, unsigned>>> Rows;
+  std::vector<unsigned> EntryOf; ///< For each block, the first of its function.
 };
-
-/// Indexed by the name of a function, and then by its file.
-using FunctionCoverage = llvm::StringMap<std::map<std::string, LineCounts>>;
-
-/// Returns the coverage of each instrumented function of \p Executable.
-FunctionCoverage measureLineCoverage(const std::string &Executable,
-                                     const CampaignState &State);
 
 } // namespace transver
 

@@ -3,7 +3,11 @@
 #include "driver/fuzzing/Seeds.h"
 #include "driver/execution/Corpus.h"
 #include "driver/execution/Samples.h"
+#include "driver/project/SourceScan.h"
+#include "driver/support/Files.h"
+#include "harness/api/Names.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 #include <set>
 
@@ -11,40 +15,94 @@ using namespace llvm;
 
 namespace transver {
 
-/// Encodes \p Calls as utils/runtime/fuzz/harness/harness-input.h specifies.
-/// All numbers are zero, and all buffers hold \p Data.
-static std::string encodeCalls(ArrayRef<const api::Step *> Calls,
-                               StringRef Data) {
-  std::string Input;
+/// Encodes a call of \p S as utils/runtime/fuzz/harness/harness-input.h specifies.
+/// \p Value returns the number and the data of each draw.
+static std::string encodeCall(
+    const api::Step &S,
+    function_ref<std::pair<int64_t, std::string>(const api::Draw &)> Value) {
+  std::string Input = S.Name;
   const auto Append = [&](uint64_t Number, unsigned Bytes) {
     for (unsigned I = 0; I < Bytes; ++I)
       Input += char(Number >> 8 * I);
   };
-  for (const api::Step *S : Calls) {
-    Input += S->Name;
-    Append(0, 4);
-    for (const api::Draw &D : S->Draws) {
-      if (!D.Field)
-        continue;
-      Append(0, 8);
-      if (D.Field != 'd')
-        continue;
-      Append(Data.size(), 2);
-      Input += Data;
-    }
+  Append(0, 5);
+  for (const api::Draw &D : S.Draws) {
+    if (!D.Field)
+      continue;
+    const auto [Number, Data] = Value(D);
+    Append(Number, 8);
+    if (D.Field != 'd')
+      continue;
+    Append(std::min<size_t>(Data.size(), UINT16_MAX), 2);
+    Input += Data.substr(0, UINT16_MAX);
   }
   return Input;
 }
 
-void writeLibrarySeeds(const CheckRequest &Request, const Library &L,
-                       StringRef Dir) {
-  constexpr size_t MaxSeeds = 1600;
+/// All numbers are zero, and all buffers hold \p Data.
+static std::string encodeCalls(ArrayRef<const api::Step *> Calls,
+                               const std::string &Data) {
+  std::string Input;
+  for (const api::Step *S : Calls)
+    Input +=
+        encodeCall(*S, [&](const api::Draw &) { return std::pair(0, Data); });
+  return Input;
+}
+
+/// Encodes the first calls of \p Example with their constants. Other buffers hold
+/// \p Data. Objects that come from a test's fixture are constructed.
+static std::string encodeExample(const api::Harness &H,
+                                 ArrayRef<api::CallSite> Example,
+                                 const std::string &Data) {
+  constexpr size_t MaxCalls = 24;
+  std::string Input;
+  std::set<unsigned> Available;
+  for (const api::CallSite &Call : Example.take_front(MaxCalls)) {
+    const api::Step *S = H.findStep(Call.Callee);
+    if (!S)
+      continue;
+    if (count_if(S->Needs,
+                 [&](unsigned Type) { return Available.insert(Type).second; }))
+      Input += encodeCalls(
+          ArrayRef<const api::Step *>(H.sequenceFor(*S)).drop_back(), Data);
+    for (const api::Product &P : S->Products)
+      Available.insert(P.Type);
+    Input += encodeCall(*S, [&](const api::Draw &D) {
+      constexpr int64_t UseNull = 0xff;
+      StringRef Argument = D.Parameter < Call.Arguments.size()
+                               ? StringRef(Call.Arguments[D.Parameter])
+                               : "";
+      int64_t Number = 0;
+      if (to_integer(Argument, Number) && D.K != api::Draw::Kind::Number)
+        Number = UseNull;
+      const bool IsString =
+          D.K == api::Draw::Kind::Buffer && Argument.consume_front("\"");
+      return std::pair(Number, IsString ? fromHex(Argument) : Data);
+    });
+  }
+  return Input;
+}
+
+static SampleSearch searchFor(const CheckRequest &Request, const Library &L) {
   SampleSearch Search;
   Search.Root = L.Root;
   Search.CorpusDirs = Request.CorpusDirs;
   for (const std::string &Header : L.Harness.Headers)
     Search.LibraryNames += sys::path::stem(Header).str() + " ";
-  const std::vector<std::string> Samples = collectSamples(Search);
+  return Search;
+}
+
+void writeLibrarySeeds(const CheckRequest &Request, const Library &L,
+                       StringRef Dir) {
+  constexpr size_t MaxSeeds = 1600;
+  if (L.Harness.Steps.size() == L.EntryUnits.size())
+    return;
+  std::vector<std::string> Samples;
+  for (SampleInput &Each : collectSamples(searchFor(Request, L)))
+    Samples.push_back(std::move(Each.Data));
+  for (const api::Usage::Sequence &Example :
+       L.Usage.examples().take_front(MaxSeeds))
+    writeCorpusFile(Dir, encodeExample(L.Harness, Example, "a"));
 
   const auto Write = [&](const api::Step &S, ArrayRef<std::string> Data) {
     const std::vector<const api::Step *> Calls = L.Harness.sequenceFor(S);
@@ -54,6 +112,8 @@ void writeLibrarySeeds(const CheckRequest &Request, const Library &L,
   const api::CallGraph Graph(L.Interface);
   std::multimap<size_t, const api::Step *, std::greater<>> Readers;
   for (const api::Step &S : L.Harness.Steps) {
+    if (S.Entry != api::EntryKind::None)
+      continue;
     Write(S, {"a"});
     // Prefer a parser to its wrapper that reads a file, which is slower.
     if (const auto Data =
@@ -69,18 +129,117 @@ void writeLibrarySeeds(const CheckRequest &Request, const Library &L,
     Write(*It->second, Samples);
 }
 
+std::vector<SampleInput> collectEntrySamples(const CheckRequest &Request,
+                                             const Library &L) {
+  SampleSearch Search = searchFor(Request, L);
+  Search.MaxCount = 2000;
+  Search.MaxBytes = 24 << 10;
+  Search.SplitsText = true;
+  return L.EntryUnits.empty() ? std::vector<SampleInput>()
+                              : collectSamples(Search);
+}
+
+void writeProbes(const Library &L, const std::string &Entry,
+                 ArrayRef<SampleInput> Samples, const std::string &Dir) {
+  (void)sys::fs::create_directories(Dir);
+  std::string Options;
+  for (const char Letter :
+       StringRef("vdxtlrfinepcabghjkmoqsuwyzABCDEFGHIJKLMNOPQRSTUVWXYZ"))
+    Options += {'-', Letter, ' '};
+  for (const size_t Unit : L.EntryUnits.at(Entry))
+    if (const std::string Text = readTrustedFile(L.Units[Unit].file());
+        mayDefine(Text, "main"))
+      for (const std::string &Word : literalsIn(Text))
+        if (Word.size() > 2 && all_of(Word, [](char C) {
+              return C == '-' || (isAlpha(C) && C == toLower(C));
+            }))
+          Options += Word + " ";
+  (void)writeWholeFile(Dir + "/options", Options);
+
+  // The most common kinds of files are probably inputs and expected outputs.
+  std::map<StringRef, std::vector<StringRef>> ByExtension;
+  for (const SampleInput &Each : Samples)
+    ByExtension[sys::path::extension(Each.Path)].push_back(Each.Data);
+  ByExtension[""].push_back("a 1\n");
+  std::multimap<size_t, ArrayRef<StringRef>, std::greater<>> Kinds;
+  for (const std::vector<StringRef> &Files : make_second_range(ByExtension))
+    Kinds.emplace(Files.size(), Files);
+  constexpr size_t ProbeCount = 12, MaxKinds = 3;
+  for (size_t I = 0; I < ProbeCount; ++I) {
+    const ArrayRef<StringRef> Files =
+        std::next(Kinds.begin(), I % std::min(MaxKinds, Kinds.size()))->second;
+    (void)writeWholeFile(
+        Dir + "/" + utostr(I),
+        Files[(I + ProbeCount / 2) % ProbeCount * Files.size() / ProbeCount]);
+  }
+}
+
+void writeEntrySeeds(const Library &L, ArrayRef<SampleInput> Samples,
+                     const StringMap<std::string> &CommandLines,
+                     StringRef Dir) {
+  StringMap<unsigned> WordCounts;
+  std::map<api::EntryKind, std::vector<const api::Step *>> Entries;
+  for (const api::Step &S : L.Harness.Steps)
+    if (S.Entry != api::EntryKind::None) {
+      for (const std::string &Word : api::wordsOf(S.Function))
+        ++WordCounts[Word];
+      writeCorpusFile(Dir, encodeCalls(&S, "@@"));
+      if (S.Entry == api::EntryKind::FuzzTarget || CommandLines.count(S.Name))
+        Entries[S.Entry].push_back(&S);
+    }
+  // Dozens of targets cannot each run thousands of samples.
+  constexpr size_t MaxSeeds = 4000;
+  for (const auto &Steps : make_second_range(Entries))
+    for (size_t J = 0; J < Steps.size(); ++J) {
+      const api::Step &S = *Steps[J];
+      std::vector<std::string> Own = api::wordsOf(S.Function);
+      erase_if(Own,
+               [&](const std::string &Word) { return WordCounts[Word] > 2; });
+      const size_t Stride =
+          std::min(Steps.size(), 1 + Samples.size() * Steps.size() / MaxSeeds);
+      for (size_t I = 0; I < Samples.size(); ++I)
+        if (const SampleInput &Each = Samples[I];
+            (I + J) % Stride == 0 ||
+            (!Each.Path.empty() && (Own.empty() || Steps.size() <= 2 ||
+                                    api::mentions(Each.Path, join(Own, " ")))))
+          writeCorpusFile(Dir, encodeCall(S, [&](const api::Draw &D) {
+                            return std::pair(0,
+                                             &D == S.Draws.data()
+                                                 ? Each.Data
+                                                 : CommandLines.lookup(S.Name));
+                          }));
+    }
+}
+
 std::string makeDictionary(const Library &L) {
   // The last entries are boundary cases of numbers and of UTF-8.
   std::set<std::string> Files,
       Words = {"2147483648", "9999999999999999999", "\xc3\xa9",
                "\xcc\x81",   "\xe2\x82\xac",        "\xf0\x9f\x98\x80"};
   for (const api::Function &F : L.Interface.Functions)
-    if (Files.insert(F.File).second)
-      for (const std::string &Literal : literalsIn(readRegularFile(F.File)))
-        if (!Literal.empty() && Literal.size() <= 32 && count(Literal, ' ') < 2)
-          Words.insert(Literal);
+    Files.insert(F.File);
+  for (const ProjectUnit &U : L.Units)
+    Files.insert(realPath(U.file()));
+  for (const std::string &File : Files)
+    for (const std::string &Literal : literalsIn(readRegularFile(File)))
+      if (!Literal.empty() && Literal.size() <= 32 && count(Literal, ' ') < 2)
+        Words.insert(Literal);
+  std::vector<std::string> All;
+  for (const std::string &File :
+       L.IsWholeBuild ? filesBelow(L.Root) : std::vector<std::string>())
+    if (const std::string Text =
+            sys::path::extension(File) == ".dict" ? readRegularFile(File) : "";
+        !Text.empty())
+      for (const StringRef Line : split(Text, '\n'))
+        if (Line.ltrim().take_front() != "#")
+          copy_if(literalsIn(Line), std::back_inserter(All),
+                  [](StringRef Word) { return !Word.empty(); });
+  // libFuzzer draws uniformly, and the maintainers' words are the better ones.
+  for (size_t I = 0; !All.empty() && All.size() < Words.size(); ++I)
+    All.push_back(All[I]);
+  append_range(All, Words);
   std::string Text;
-  for (const std::string &Word : Words) {
+  for (const std::string &Word : All) {
     Text += '"';
     for (const char &C : Word)
       Text += isPrint(C) && C != '"' && C != '\\'

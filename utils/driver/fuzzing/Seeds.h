@@ -1,22 +1,41 @@
 //===- Seeds.h - The initial corpus and dictionary --------------*- C++ -*-===//
 //
 // Samples come from the data files and string literals of the project's tests.
-// Each is wrapped in a call of the functions that reach the most code.
+// Each is wrapped in a call of the functions that reach the most code, and is
+// given to the programs and to the fuzz targets whose names fit its path. The
+// sequences of calls in the tests are seeds as well.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_FUZZING_SEEDS_H
 #define TRANSVER_DRIVER_FUZZING_SEEDS_H
 
+#include "driver/execution/Samples.h"
 #include "driver/fuzzing/Library.h"
 
 namespace transver {
 
-/// Writes seeds for the harness of \p L into the existing directory \p Dir.
+/// Writes seeds for the generated calls of \p L into the existing directory \p Dir.
 void writeLibrarySeeds(const CheckRequest &Request, const Library &L,
                        llvm::StringRef Dir);
 
-/// Returns the keywords of the library's sources, in libFuzzer's syntax.
+/// Returns the samples for the fuzz targets and programs of \p L.
+std::vector<SampleInput> collectEntrySamples(const CheckRequest &Request,
+                                             const Library &L);
+
+/// Writes into \p Dir what runtime/fuzz/library/command-line.h needs for the
+/// program of the step \p Entry.
+void writeProbes(const Library &L, const std::string &Entry,
+                 llvm::ArrayRef<SampleInput> Samples, const std::string &Dir);
+
+/// Writes seeds for the fuzz targets and programs into \p Dir. \p CommandLines has
+/// the arguments, by step, of the programs that are known to read input.
+void writeEntrySeeds(const Library &L, llvm::ArrayRef<SampleInput> Samples,
+                     const llvm::StringMap<std::string> &CommandLines,
+                     llvm::StringRef Dir);
+
+/// Returns the project's dictionaries and the keywords of its sources, in
+/// libFuzzer's syntax.
 std::string makeDictionary(const Library &L);
 
 } // namespace transver

@@ -1,15 +1,16 @@
 //===- Triage.h - Confirming and deduplicating faults -----------*- C++ -*-===//
 //
 // A candidate counts only if its reproducer fails in a fresh process, in the
-// library's code. Faults of one kind are one bug if they are in the same
-// function, or follow the same free(), failed allocation, extreme argument or
-// derived object.
+// project's code. Faults of one kind are one bug if they are on the same line, if
+// one execution shows both in one function, or if they follow the same free(),
+// failed allocation, extreme argument or derived object.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_FUZZING_TRIAGE_H
 #define TRANSVER_DRIVER_FUZZING_TRIAGE_H
 
+#include "driver/execution/SanitizerLog.h"
 #include "driver/fuzzing/Candidate.h"
 #include "driver/fuzzing/FuzzBuild.h"
 #include "driver/replay/Counterexample.h"
@@ -28,20 +29,27 @@ struct LibraryBug {
   size_t Number = 0; ///< Counts the faults in the order of their confirmation.
   bool IsAnnounced = false; ///< See Triage::announce().
 
+  /// The check of UndefinedBehaviorSanitizer that reports it, or empty.
+  std::string Check = {};
+  bool IsFirstOfCheck = true; ///< That check reports nothing else before.
+  /// Where its reproducer fails, if it continues after each fault.
+  std::vector<SourceLine> Companions = {};
+  bool IsInBase = false; ///< The reproducer also fails before the change.
+
   /// Returns false if the harness may have broken an unstated precondition.
   bool isCertain() const { return Trigger.Doubt.empty(); }
+  bool isError() const { return isCertain() && !IsInBase; }
 };
 
 class Triage {
 public:
   /// With \p ProvesHangs, the hang detector decides whether a timeout or a stack
-  /// overflow is infinite.
-  Triage(const Library &L, FuzzBuild &Build, bool ProvesHangs)
-      : L(L), Build(Build), ProvesHangs(ProvesHangs) {}
+  /// overflow is infinite. \p Reviewed may be null.
+  Triage(const Library &L, FuzzBuild &Build, bool ProvesHangs, Change *Reviewed)
+      : L(L), Graph(L.Interface), Build(Build), ProvesHangs(ProvesHangs),
+        Reviewed(Reviewed) {}
 
-  void enqueue(FaultCandidate Candidate) {
-    Pending.push_back(std::move(Candidate));
-  }
+  void enqueue(FaultCandidate Candidate);
   /// Runs the reproducer of the most promising candidate. Returns false if all
   /// their faults are known, with triggers that are at least as convincing.
   bool examineNext();
@@ -51,25 +59,30 @@ public:
   /// Returns the bugs, the certain ones first, ordered by location.
   std::vector<LibraryBug>
   bugs(llvm::function_ref<bool(const LibraryBug &)> IsWanted) const;
-  /// Passes the certain bugs that are new to \p Report. They stay among bugs(),
-  /// unless a more convincing trigger is found.
+  /// Passes the errors that are new to \p Report. They stay among bugs().
   void announce(llvm::function_ref<bool(const LibraryBug &)> IsWanted,
                 llvm::function_ref<void(const LibraryBug &)> Report);
   /// Returns descriptions of the failures of the harness itself.
   const std::set<std::string> &problems() const { return Problems; }
 
 private:
-  std::vector<LibraryBug> reproduce(const FaultCandidate &Candidate);
+  std::vector<LibraryBug> reproduce(const FaultCandidate &Candidate,
+                                    const FuzzBuild::Variant &Code = {});
+  std::vector<CallStack> stacksOf(const SanitizerReport &Fault) const;
+  void compareWithOtherBuilds(std::vector<LibraryBug> &Found);
   bool isRedundant(const FaultCandidate &Candidate) const;
-  bool classify(LibraryBug &Bug) const;
 
   struct Site {
     unsigned Failures = 0; ///< The reproducers that showed nothing.
     int BestRank = -1;
   };
   const Library &L;
+  const api::CallGraph Graph;
   FuzzBuild &Build;
   const bool ProvesHangs;
+  Change *const Reviewed;
+  const Clock::time_point Start = Clock::now();
+  Clock::duration SpentOnWarnings = {};
   llvm::StringMap<Site> Sites;
   std::vector<FaultCandidate> Pending;
   std::vector<LibraryBug> Faults;

@@ -7,6 +7,7 @@
 #include "driver/report/NextStep.h"
 #include "driver/report/Reports.h"
 #include "driver/support/Defaults.h"
+#include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/Support/FileSystem.h"
@@ -228,7 +229,7 @@ void printLibraryBug(const PropertyResult &R) {
     OS << "  reproducer: " << R.Reproducer << '\n';
 }
 
-void FunctionPrinter::print(const TargetResult &F, StringRef Verdict) {
+void FunctionPrinter::print(const TargetResult &F) {
   Remark Summary = F.summary();
   if (!sys::fs::exists(Summary.File))
     Summary = {{F.File, "", F.Line}, 0, Summary.str()};
@@ -236,7 +237,7 @@ void FunctionPrinter::print(const TargetResult &F, StringRef Verdict) {
   if (!Summary.Column)
     Summary.Text = escapeLocations(Summary.Text);
   const Status S = F.status();
-  std::string Word = (Verdict.empty() ? nameOf(S) : Verdict).str();
+  std::string Word = nameOf(S).str();
   if (S == IsUnknown && F.CoveredPercent)
     Word += *F.CoveredPercent
                 ? " (tested, " + utostr(*F.CoveredPercent) + " % of lines)"
@@ -260,7 +261,7 @@ void FunctionPrinter::print(const TargetResult &F, StringRef Verdict) {
 }
 
 /// If a function is unknown, prints how much is proved and how to go on.
-static void printRemainingWork(ArrayRef<TargetResult> All) {
+static void printRemainingWork(ArrayRef<TargetResult> All, bool AreListed) {
   const TargetResult *Next = nullptr;
   const auto Urgency = [](const TargetResult &F) {
     return std::pair(!F.worst().NextStep.empty(), F.worst().Reason);
@@ -275,31 +276,48 @@ static void printRemainingWork(ArrayRef<TargetResult> All) {
     Proved += F.status() == IsTrue ? Checks : 0;
     IsExact &= F.status() == IsTrue || !F.Sites.empty();
   }
-  if (Next)
+  if (!Next)
+    return;
+  if (AreListed)
     outs() << Proved << " of " << Total << (IsExact ? "" : " or more")
-           << " checks proved; next step: " << suggestNextStep(*Next) << '\n';
+           << " checks proved; ";
+  outs() << "next step: "
+         << (AreListed || Next->isUnknownFor(UnknownReason::NotChecked) ||
+                     !Next->worst().NextStep.empty()
+                 ? suggestNextStep(*Next)
+                 : "see what is unknown and why, with --list functions or "
+                   "--report html")
+         << '\n';
 }
 
 void FunctionPrinter::printAll(const CheckRequest &Request,
                                ArrayRef<TargetResult> All) {
   std::map<Status, size_t> Count;
   size_t Ignored = 0, Tested = 0;
-  bool IsBareMetal = false;
+  bool IsBareMetal = false, IsConditional = false;
   for (const TargetResult &F : All) {
-    print(F);
+    // printLibraryBug() has shown the violations that have a stack.
+    if (Request.Output.ListsFunctions ||
+        (F.status() == IsFalse && F.worst().Alarm.Stacks.empty()))
+      print(F);
+    IsConditional |= F.status() == IsTrue &&
+                     !(F.preconditions().empty() && F.assumptions().empty());
     ++Count[F.status()];
     Ignored += F.Ignored.size();
     Tested += F.status() == IsUnknown && F.CoveredPercent > 0u;
     IsBareMetal |= is_contained(F.assumptions(), BareMetalAssumption);
   }
-  printRemainingWork(All);
+  printRemainingWork(All, Request.Output.ListsFunctions);
   if (Count[IsTrue])
     outs() << describeFunctionProofs(Request.checksDefaults()) << '\n';
+  if (IsConditional && !Request.Output.ListsFunctions)
+    outs() << "some proofs have preconditions or further assumptions, which "
+              "--list functions shows\n";
   if (IsBareMetal)
     outs() << BareMetalAssumption << '\n';
-  outs() << All.size() << (All.size() == 1 ? " function: " : " functions: ")
-         << Count[IsTrue] << " proved, " << Count[IsFalse] << " violated, "
-         << Count[IsUnknown] << " unknown";
+  outs() << countOf(All.size(), "function") << ": " << Count[IsTrue]
+         << " proved, " << Count[IsFalse] << " violated, " << Count[IsUnknown]
+         << " unknown";
   if (Count[IsUnknown] && All[0].CoveredPercent)
     outs() << " (" << Tested << " tested, " << Count[IsUnknown] - Tested
            << " never reached)";

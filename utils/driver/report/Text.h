@@ -25,10 +25,9 @@ void printLibraryBug(const PropertyResult &R);
 /// Prints the results of functions, one line each.
 class FunctionPrinter {
 public:
-  /// Prints the line of \p F, unless it has been printed before. \p Verdict may
-  /// replace the name of its status.
-  void print(const TargetResult &F, llvm::StringRef Verdict = "");
-  /// Prints \p All and their totals.
+  /// Prints the line of \p F, unless it has been printed before.
+  void print(const TargetResult &F);
+  /// Prints the totals of \p All, and the lines that \p Request asks for.
   void printAll(const CheckRequest &Request, llvm::ArrayRef<TargetResult> All);
 
 private:

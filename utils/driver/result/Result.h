@@ -59,6 +59,7 @@ struct Precondition {
 enum class UnknownReason {
   Unsupported,    ///< No selected engine checks this property of such a target.
   OtherViolation, ///< Checking stopped at another property, or in a callee.
+  OldViolation,   ///< It is violated, but also before the change under review.
   Unconfirmed,    ///< One prover has a proof, but two are required.
   Undecided,      ///< The engines gave up, or ran out of time.
   Suspected,      ///< A prover has a counterexample that no execution confirms.

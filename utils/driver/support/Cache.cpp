@@ -19,8 +19,11 @@ namespace {
 
 // Each shard is bounded on its own, so that a write inspects few files.
 constexpr unsigned CacheShards = 64;
-constexpr uint64_t MaxShardBytes = 16 << 20;
 constexpr size_t MaxShardEntries = 1024;
+
+uint64_t maxShardBytes(CacheArea Area) {
+  return (Area == CacheArea::Objects ? 32 : 16) << 20;
+}
 
 std::string hexDigest(StringRef Bytes) {
   return toHex(SHA1::hash(arrayRefFromStringRef(Bytes)), /*LowerCase=*/true);
@@ -55,17 +58,19 @@ std::string digestOfBuild() {
 }
 
 /// Returns the file for \p Key, or an empty string if there is no cache.
-std::string cacheEntryPath(const CacheKey &Key) {
+std::string cacheEntryPath(const CacheKey &Key, CacheArea Area) {
   SmallString<128> Path;
   if (!sys::path::cache_directory(Path) || Path.empty())
     return "";
   const unsigned Shard =
       hexFromNibbles(Key.str()[0], Key.str()[1]) % CacheShards;
-  sys::path::append(Path, "transver", "results", utostr(Shard), Key.str());
+  sys::path::append(Path, "transver",
+                    Area == CacheArea::Objects ? "objects" : "results",
+                    utostr(Shard), Key.str());
   return Path.str().str();
 }
 
-void evictFromShard(StringRef Shard) {
+void evictFromShard(StringRef Shard, CacheArea Area) {
   std::vector<std::tuple<sys::TimePoint<>, uint64_t, std::string>> ByAge;
   for (const std::string &Path : listDirectory(Shard))
     if (sys::fs::file_status Status; !sys::fs::status(Path, Status))
@@ -74,7 +79,7 @@ void evictFromShard(StringRef Shard) {
   llvm::sort(ByAge);
   uint64_t Bytes = 0, Entries = 0;
   for (const auto &[Time, Size, Path] : reverse(ByAge))
-    if ((Bytes += Size) > MaxShardBytes || ++Entries > MaxShardEntries)
+    if ((Bytes += Size) > maxShardBytes(Area) || ++Entries > MaxShardEntries)
       (void)sys::fs::remove(Path);
 }
 
@@ -102,8 +107,9 @@ CacheKey &CacheKey::addProgram(StringRef Path) {
   return add(modificationStamp(Path));
 }
 
-std::optional<std::string> readCache(const CacheKey &Key) {
-  const std::string Path = cacheEntryPath(Key), Entry = readRegularFile(Path);
+std::optional<std::string> readCache(const CacheKey &Key, CacheArea Area) {
+  const std::string Path = cacheEntryPath(Key, Area),
+                    Entry = readRegularFile(Path);
   const auto [Checksum, Bytes] = StringRef(Entry).split('\n');
   if (Checksum != CacheKey(Key).add(Bytes).str())
     return std::nullopt;
@@ -111,13 +117,13 @@ std::optional<std::string> readCache(const CacheKey &Key) {
   return Bytes.str();
 }
 
-void writeCache(const CacheKey &Key, StringRef Bytes) {
-  const std::string Path = cacheEntryPath(Key),
+void writeCache(const CacheKey &Key, StringRef Bytes, CacheArea Area) {
+  const std::string Path = cacheEntryPath(Key, Area),
                     Entry = CacheKey(Key).add(Bytes).str() + "\n" + Bytes.str();
   const StringRef Shard = sys::path::parent_path(Path);
-  if (!Path.empty() && Entry.size() <= MaxShardBytes &&
+  if (!Path.empty() && Entry.size() <= maxShardBytes(Area) &&
       !sys::fs::create_directories(Shard) && !writeWholeFile(Path, Entry))
-    evictFromShard(Shard);
+    evictFromShard(Shard, Area);
 }
 
 json::Object readCachedObject(const CacheKey &Key) {

@@ -1,6 +1,6 @@
 //===- Cache.h - Results kept between runs ----------------------*- C++ -*-===//
 //
-// The cache maps keys to bytes, in $XDG_CACHE_HOME/transver/results. Threads
+// The cache maps keys to bytes, below $XDG_CACHE_HOME/transver. Threads
 // and processes share it without locks: an entry is written under another name
 // and then renamed. It carries a checksum of its key and contents, so a damaged
 // entry is a miss. The least recently used entries are evicted. Errors are
@@ -19,12 +19,14 @@
 
 namespace transver {
 
-/// A digest of everything that a result depends on. It always covers this build
-/// of TransVer, with its models and runtime.
+/// A digest of everything that a result depends on. By default it covers this
+/// build of TransVer, with its models and runtime.
 class CacheKey {
 public:
   /// \p Kind keeps the entries of different clients apart.
   explicit CacheKey(llvm::StringRef Kind);
+  /// Starts a key that does not cover the build of TransVer.
+  CacheKey() = default;
 
   /// Adds \p Bytes. The boundaries between the added parts are significant.
   CacheKey &add(llvm::StringRef Bytes);
@@ -40,11 +42,17 @@ private:
   std::string Digest;
 };
 
-/// Returns the entry for \p Key, or nothing if it is missing or damaged.
-std::optional<std::string> readCache(const CacheKey &Key);
+/// The parts of the cache, each with its own limit. Large objects would
+/// otherwise evict proofs, which take much longer to compute.
+enum class CacheArea { Results, Objects };
 
-/// Adds or replaces the entry for \p Key, unless \p Bytes exceed 16 MiB.
-void writeCache(const CacheKey &Key, llvm::StringRef Bytes);
+/// Returns the entry for \p Key, or nothing if it is missing or damaged.
+std::optional<std::string> readCache(const CacheKey &Key,
+                                     CacheArea Area = CacheArea::Results);
+
+/// Adds or replaces the entry for \p Key, unless it exceeds a 64th of \p Area.
+void writeCache(const CacheKey &Key, llvm::StringRef Bytes,
+                CacheArea Area = CacheArea::Results);
 
 /// Like readCache(), for a JSON object. Returns an empty object on a miss.
 llvm::json::Object readCachedObject(const CacheKey &Key);

@@ -2,6 +2,7 @@
 
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Clang.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Target.h"
 #include "driver/support/Toolchain.h"
 #include "harness/api/Names.h"
@@ -14,23 +15,14 @@
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/StringSaver.h"
+#include <map>
+#include <mutex>
 #include <optional>
 
 using namespace llvm;
 
 namespace transver {
 namespace {
-
-std::string absolute(StringRef Path, StringRef Dir) {
-  SmallString<256> Full(Path);
-  if (!sys::path::is_absolute(Path)) {
-    Full = Dir;
-    sys::path::append(Full, Path);
-  }
-  (void)sys::fs::make_absolute(Full);
-  sys::path::remove_dots(Full, /*remove_dot_dot=*/true);
-  return Full.str().str();
-}
 
 /// The compiler flags that only control the output. Those in OutputAlone take
 /// no value, and those in OutputWithValue take one.
@@ -45,7 +37,7 @@ const StringRef PathFlags[] = {
     "-isysroot",     "-I",      "--sysroot=", "-fprofile-use=", "--sysroot",
     "-resource-dir", "-L"};
 
-constexpr char InputFiles[] = "*.c *.i *.s *.S *.o *.cc *.cpp";
+constexpr char InputFiles[] = "*.c *.i *.s *.S *.o *.cc *.cpp *.cxx *.C";
 
 /// Appends the words of \p Line to \p Argv.
 void appendWords(StringRef Line, std::vector<std::string> &Argv) {
@@ -65,7 +57,7 @@ std::vector<std::string> expandResponseFiles(ArrayRef<std::string> Argv,
     All.push_back(Arg);
     if (!Depth || Arg[0] != '@')
       continue;
-    if (auto Text = MemoryBuffer::getFile(absolute(Arg.substr(1), Dir))) {
+    if (auto Text = MemoryBuffer::getFile(absolutePath(Arg.substr(1), Dir))) {
       std::vector<std::string> Words;
       appendWords((*Text)->getBuffer(), Words);
       All.pop_back();
@@ -90,7 +82,7 @@ std::vector<std::string> takeCompiler(ArrayRef<std::string> &Argv,
   else if (StringRef(Words[0]).contains('='))
     Words.insert(Words.begin(), "env");
   else if (StringRef(Words[0]).contains('/'))
-    Words[0] = absolute(Words[0], Dir);
+    Words[0] = absolutePath(Words[0], Dir);
   return Words;
 }
 
@@ -112,7 +104,7 @@ std::vector<std::string> flagsOf(ArrayRef<std::string> Argv, StringRef Dir) {
       continue;
     if (!api::matches(Arg, "-* @*")) {
       if (!api::matches(Arg, InputFiles))
-        Flags.push_back(api::matches(Arg, "*.a *.so") ? absolute(Arg, Dir)
+        Flags.push_back(api::matches(Arg, "*.a *.so") ? absolutePath(Arg, Dir)
                                                       : Arg.str());
       continue;
     }
@@ -127,7 +119,7 @@ std::vector<std::string> flagsOf(ArrayRef<std::string> Argv, StringRef Dir) {
     }
     StringRef Value = Arg.substr(Path->size());
     if (Value.empty() && I + 1 < Argv.size()) {
-      std::string Full = absolute(Argv[++I], Dir);
+      std::string Full = absolutePath(Argv[++I], Dir);
       if (*Path == "-I") {
         Flags.push_back("-I" + Full); // Always spell `-I DIR` as `-IDIR`.
         continue;
@@ -135,13 +127,13 @@ std::vector<std::string> flagsOf(ArrayRef<std::string> Argv, StringRef Dir) {
       Flags.push_back(Path->str());
       Flags.push_back(std::move(Full));
     } else {
-      Flags.push_back((*Path + absolute(Value, Dir)).str());
+      Flags.push_back((*Path + absolutePath(Value, Dir)).str());
     }
   }
   return Flags;
 }
 
-/// Appends to \p Units the commands for the C files in the compilation database
+/// Appends to \p Units the commands for the C and C++ files in the compilation database
 /// \p Path. Returns false after reporting an error.
 bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
   auto Buffer = MemoryBuffer::getFile(Path);
@@ -164,8 +156,7 @@ bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
                            "'directory' or no 'file'");
     auto Dir = Object->getString("directory");
     auto File = Object->getString("file");
-    if (sys::path::extension(*File) != ".c" &&
-        sys::path::extension(*File) != ".i")
+    if (!api::matches(*File, "*.c *.i") && !isCXXFile(*File))
       continue;
     std::vector<std::string> Argv;
     if (const json::Array *List = Object->getArray("arguments")) {
@@ -179,26 +170,20 @@ bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
                            *File + "' has neither 'arguments' nor 'command'");
     }
     CompileCommand U;
-    U.File = absolute(*File, *Dir);
-    U.Directory = absolute(*Dir, "");
+    U.File = absolutePath(*File, *Dir);
+    U.Directory = absolutePath(*Dir, "");
     ArrayRef<std::string> Rest = Argv;
     U.Compiler = takeCompiler(Rest, *Dir);
-    U.Flags = flagsOf(expandResponseFiles(Rest, *Dir), *Dir);
+    const std::vector<std::string> Words = expandResponseFiles(Rest, *Dir);
+    U.Flags = flagsOf(Words, *Dir);
+    if (const auto Output = selectFlags(Words, "-o"); !Output.empty())
+      U.Output = absolutePath(Output.back(), *Dir);
     Units.push_back(std::move(U));
   }
   return true;
 }
 
 constexpr StringRef DatabaseName = "compile_commands.json";
-
-/// Returns the path of the compilation database. \p Build is either that path
-/// or the directory that contains compile_commands.json.
-SmallString<256> databaseOf(StringRef Build) {
-  SmallString<256> Path(Build);
-  if (sys::fs::is_directory(Path))
-    sys::path::append(Path, DatabaseName);
-  return Path;
-}
 
 bool hasBuildAsInput(const Compilation &Source) {
   return Source.Files.size() == 1 &&
@@ -207,8 +192,39 @@ bool hasBuildAsInput(const Compilation &Source) {
 
 } // namespace
 
-bool readCompileCommands(StringRef Build, std::vector<CompileCommand> &Into) {
-  return readDatabase(databaseOf(Build), Into);
+bool isCXXFile(StringRef File) {
+  return api::matches(File, "*.cc *.cpp *.cxx *.C");
+}
+
+std::vector<std::string> splitCommandLine(StringRef Line, StringRef Dir) {
+  std::vector<std::string> Words;
+  appendWords(Line, Words);
+  return expandResponseFiles(Words, Dir);
+}
+
+std::string databaseOf(const Compilation &Source) {
+  SmallString<256> Path(Source.Database.empty() && hasBuildAsInput(Source)
+                            ? Source.Files[0]
+                            : Source.Database);
+  if (sys::fs::is_directory(Path))
+    sys::path::append(Path, DatabaseName);
+  return Path.str().str();
+}
+
+bool namesWholeBuild(const Compilation &Source) {
+  return hasBuildAsInput(Source) ||
+         (Source.Files.empty() && !Source.Database.empty());
+}
+
+const std::vector<CompileCommand> *readCompileCommands(StringRef Database) {
+  static std::mutex Lock;
+  static std::map<std::string, std::vector<CompileCommand>> Known;
+  const std::lock_guard<std::mutex> Held(Lock);
+  std::vector<CompileCommand> &Commands = Known[realPath(Database)];
+  if (!Commands.empty() || readDatabase(Database, Commands))
+    return &Commands;
+  Commands.clear();
+  return nullptr;
 }
 
 Compilation forOneFile(Compilation Source, const std::string &File) {
@@ -218,49 +234,35 @@ Compilation forOneFile(Compilation Source, const std::string &File) {
   return Source;
 }
 
-/// Reads the database that \p Source names, if any. Sets \p Files to all its C
-/// files unless source files were given. Returns false after an error.
-static bool readBuild(const Compilation &Source,
-                      SmallVectorImpl<char> &Database,
-                      std::vector<CompileCommand> &Units,
-                      std::vector<std::string> &Files) {
-  const bool IsInput = hasBuildAsInput(Source);
-  if (Source.Database.empty() && !IsInput)
+bool filesOfBuild(const Compilation &Source, std::vector<std::string> &Files) {
+  const std::string Path = databaseOf(Source);
+  if (Path.empty())
     return true;
-  const SmallString<256> Path =
-      databaseOf(!Source.Database.empty() ? Source.Database : Source.Files[0]);
-  Database = Path;
-  if (!readDatabase(Path, Units))
-    return false;
-  if (!IsInput && !Files.empty())
-    return true;
+  const std::vector<CompileCommand> *Commands = readCompileCommands(Path);
+  if (!Commands || !namesWholeBuild(Source))
+    return Commands;
   Files.clear();
-  for (const CompileCommand &U : Units)
-    Files.push_back(U.File);
+  for (const CompileCommand &C : *Commands)
+    if (!isCXXFile(C.File))
+      Files.push_back(C.File);
   return !Files.empty() || reportFailure("'" + Path + "' lists no C files");
 }
 
-bool filesOfBuild(const Compilation &Source, std::vector<std::string> &Files) {
-  std::vector<CompileCommand> Units;
-  SmallString<256> Path;
-  return readBuild(Source, Path, Units, Files);
-}
-
 bool useCompileCommands(Compilation &Source) {
-  std::vector<CompileCommand> Units;
-  std::vector<std::string> Files = Source.Files;
-  SmallString<256> Path;
-  if (!readBuild(Source, Path, Units, Files))
+  const std::string Path = databaseOf(Source);
+  if (Path.empty())
+    return true;
+  if (!filesOfBuild(Source, Source.Files))
     return false;
+  const std::vector<CompileCommand> &Units = *readCompileCommands(Path);
   if (Units.empty())
     return true;
-  Source.Files = std::move(Files);
   std::optional<CompileCommand> First;
   for (const std::string &File : Source.Files) {
-    const std::string Full = absolute(File, "");
+    const std::string Full = absolutePath(File, "");
     std::optional<CompileCommand> Found;
     for (const CompileCommand &Listed : Units) {
-      if (Listed.File != Full)
+      if (Listed.File != Full || isCXXFile(Full))
         continue;
       CompileCommand U = Listed;
       if (!translateForClang(clangPath(Source.Clang), U))

@@ -13,19 +13,32 @@
 
 namespace transver {
 
-/// One C file of a build. Its name, and the paths in its flags, are absolute.
+/// One C or C++ file of a build. All paths are absolute, also those in flags.
 struct CompileCommand {
   std::string File;
   std::vector<std::string> Flags;    ///< See translateForClang().
   std::vector<std::string> Compiler; ///< The words that precede the flags.
   std::string Directory;
+  std::string Output; ///< Empty if the command does not name it.
 };
 
-/// Reads the compilation database \p Build into \p Into. \p Build may also be
-/// the directory that contains the database. Reports an error and returns false
-/// on failure.
-bool readCompileCommands(llvm::StringRef Build,
-                         std::vector<CompileCommand> &Into);
+bool isCXXFile(llvm::StringRef File);
+
+/// Returns the words of a shell command that runs in \p Dir, with its response
+/// files expanded.
+std::vector<std::string> splitCommandLine(llvm::StringRef Line,
+                                          llvm::StringRef Dir);
+
+/// Returns the path of the database that \p Source names, or an empty string.
+std::string databaseOf(const Compilation &Source);
+
+/// Returns true if \p Source names a database, but no source files.
+bool namesWholeBuild(const Compilation &Source);
+
+/// Returns the commands in the file \p Database, which is read only once. Returns
+/// null after reporting an error.
+const std::vector<CompileCommand> *
+readCompileCommands(llvm::StringRef Database);
 
 /// Prepends to Source.ClangFlags the flags that the compilation database (`-p`)
 /// records for the input files. If \p Source has no input file, or the database

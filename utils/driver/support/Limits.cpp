@@ -1,8 +1,6 @@
 //===- Limits.cpp - Parsing resource limits -------------------------------===//
 
 #include "driver/support/Limits.h"
-#include "driver/support/Clang.h"
-#include "driver/support/Terminal.h"
 #include "llvm/Support/Format.h"
 #include "llvm/Support/raw_ostream.h"
 
@@ -34,19 +32,6 @@ bool parseBytes(StringRef Text, uint64_t &Bytes) {
     return Shift == 0 && Bytes != 0 && !Text.getAsInteger(10, Bytes);
   Bytes <<= Shift;
   return true;
-}
-
-bool runOnInputUntil(const Compilation &Source,
-                     ArrayRef<std::string> PluginArgs,
-                     std::vector<std::string> Flags, StringRef Log,
-                     Clock::time_point Deadline) {
-  if (usesColor(errs()))
-    Flags.push_back("-fcolor-diagnostics");
-  std::vector<std::string> Command;
-  return !isOver(Deadline) &&
-         clangCommand(clangPath(Source.Clang), PluginArgs,
-                      withInput(Source, std::move(Flags)), Command) &&
-         runProcess(Command, "", Log, {Deadline}).exitedWith(0);
 }
 
 std::string seconds(double Value) {

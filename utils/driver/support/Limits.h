@@ -26,13 +26,6 @@ inline bool isOver(Clock::time_point Deadline) {
   return secondsLeft({Deadline}) <= 0;
 }
 
-/// Like runOnInput(), but ends Clang at \p Deadline, and writes its diagnostics
-/// to the file \p Log. Returns true if it succeeds.
-bool runOnInputUntil(const Compilation &Source,
-                     llvm::ArrayRef<std::string> PluginArgs,
-                     std::vector<std::string> Flags, llvm::StringRef Log,
-                     Clock::time_point Deadline);
-
 /// Formats a duration, as in "0.52 s".
 std::string seconds(double Value);
 

@@ -3,6 +3,7 @@
 #include "driver/support/Paths.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -42,9 +43,36 @@ std::vector<std::string> listDirectory(const Twine &Dir) {
   return Paths;
 }
 
+std::vector<std::string> filesBelow(const std::string &Dir) {
+  constexpr size_t MaxEntries = 50000;
+  std::vector<std::string> Files, Entries = listDirectory(Dir);
+  for (size_t I = 0; I < Entries.size() && I < MaxEntries; ++I) {
+    if (sys::path::filename(Entries[I])[0] == '.')
+      continue;
+    const sys::fs::file_type Type =
+        sys::fs::get_file_type(Entries[I], /*Follow=*/false);
+    if (Type == sys::fs::file_type::regular_file)
+      Files.push_back(Entries[I]);
+    else if (Type == sys::fs::file_type::directory_file)
+      append_range(Entries, listDirectory(Entries[I]));
+  }
+  return Files;
+}
+
 std::string relativeTo(StringRef Dir, StringRef Path) {
   Path.consume_front(Dir.rtrim('/').str() + "/");
   return Path.str();
+}
+
+std::string absolutePath(StringRef Path, StringRef Dir) {
+  SmallString<256> Full(Path);
+  if (!sys::path::is_absolute(Path)) {
+    Full = Dir;
+    sys::path::append(Full, Path);
+  }
+  (void)sys::fs::make_absolute(Full);
+  sys::path::remove_dots(Full, /*remove_dot_dot=*/true);
+  return Full.str().str();
 }
 
 std::string realPath(StringRef Path) {

@@ -23,8 +23,15 @@ std::string readTrustedFile(const llvm::Twine &Path);
 /// Returns the paths of the entries of \p Dir, sorted.
 std::vector<std::string> listDirectory(const llvm::Twine &Dir);
 
+/// Returns the regular files below \p Dir, without hidden ones and those behind
+/// links. The search is breadth-first, and ends after 50,000 entries.
+std::vector<std::string> filesBelow(const std::string &Dir);
+
 /// Returns the absolute \p Path relative to \p Dir if it lies below \p Dir.
 std::string relativeTo(llvm::StringRef Dir, llvm::StringRef Path);
+
+/// Resolves \p Path against \p Dir and removes its dots, but follows no links.
+std::string absolutePath(llvm::StringRef Path, llvm::StringRef Dir);
 
 /// Returns the canonical path, or \p Path if it cannot be resolved.
 std::string realPath(llvm::StringRef Path);

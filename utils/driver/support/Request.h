@@ -87,6 +87,8 @@ struct OutputRequest {
   std::string Page; ///< If NeedsPages is set, empty means a default name.
   /// Results must have their HTML pages, and violations all their steps.
   bool NeedsPages = false, NeedsSteps = false;
+  /// For a library, print a line for each function, and each warning in full.
+  bool ListsFunctions = false, ListsWarnings = false;
   bool UsesCompetitionWords = false; ///< Print SV-COMP's `true` and `false`.
   TRANSVER_FIELDS(NeedsPages, NeedsSteps)
 };
@@ -137,6 +139,11 @@ struct CheckRequest : Compilation, Specification, Strategy {
   Clock::time_point deadline(double DefaultSeconds = ProgramSeconds) const {
     return Start + std::chrono::milliseconds(
                        int64_t(1000 * Seconds.value_or(DefaultSeconds)));
+  }
+  /// Returns true if a library may be fuzzed through a generated harness.
+  bool fuzzesLibraries() const {
+    return !AllowsAnyPrecondition &&
+           (usesOnly("auto") || usesOnly("libfuzzer"));
   }
   /// Returns Jobs, or else the number of cores.
   unsigned jobs() const;

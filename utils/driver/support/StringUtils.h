@@ -57,6 +57,20 @@ inline llvm::SmallVector<llvm::StringRef> splitNonEmpty(llvm::StringRef Text,
   return Parts;
 }
 
+/// Returns "1 file" or "2 files" for the \p Noun "file".
+inline std::string countOf(size_t Count, llvm::StringRef Noun) {
+  return llvm::utostr(Count) + " " + Noun.str() + (Count == 1 ? "" : "s");
+}
+
+/// Returns the first few of \p Items, and the number of the others.
+inline std::string abbreviateList(llvm::ArrayRef<std::string> Items) {
+  const size_t Shown = Items.size() <= 4 ? Items.size() : 3;
+  return llvm::join(Items.take_front(Shown), ", ") +
+         (Shown < Items.size()
+              ? " and " + llvm::utostr(Items.size() - Shown) + " more"
+              : "");
+}
+
 /// Returns \p Text with all white space removed.
 inline std::string withoutBlanks(llvm::StringRef Text) {
   std::string Result = Text.str();

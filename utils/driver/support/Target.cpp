@@ -56,6 +56,19 @@ std::vector<std::string> toolchainFlags(ArrayRef<std::string> Flags) {
                             "--gcc-toolchain=* -nostdlibinc -idirafter*");
 }
 
+void addPreprocessorFlags(ArrayRef<std::string> Flags,
+                          std::vector<std::string> &To) {
+  for (size_t I = 0; I < Flags.size(); ++I) {
+    std::string Flag = Flags[I];
+    if (takesSeparateValue(Flag) && I + 1 < Flags.size())
+      Flag += Flags[++I];
+    if (!is_contained(To, Flag) && !api::matches(Flag, "-mllvm*") &&
+        api::matches(Flag,
+                     "-I* -D* -U* -i* -m* -f*-char -fshort-* -fpack* -fms-*"))
+      To.push_back(Flag);
+  }
+}
+
 std::vector<std::string> linkerFlags(ArrayRef<std::string> Flags) {
   std::vector<std::string> Selected =
       selectFlags(selectFlags(Flags, "-D* -I* -f*", /*Matching=*/false),

@@ -21,6 +21,11 @@ std::vector<std::string> semanticFlags(llvm::ArrayRef<std::string> Flags);
 /// Returns those of \p Flags that select the target and its C library.
 std::vector<std::string> toolchainFlags(llvm::ArrayRef<std::string> Flags);
 
+/// Appends to \p To those of \p Flags that it lacks and that determine how headers
+/// are read, each as one word.
+void addPreprocessorFlags(llvm::ArrayRef<std::string> Flags,
+                          std::vector<std::string> &To);
+
 /// Returns the libraries and linker options in \p Flags, with absolute paths.
 std::vector<std::string> linkerFlags(llvm::ArrayRef<std::string> Flags);
 

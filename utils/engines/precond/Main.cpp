@@ -87,8 +87,8 @@ private:
                            const json::Object &Known);
   /// Sets the options that say whether and how \p F is public.
   void readConventions(const Function &F, const json::Object *Conventions);
-  /// Answers from the cache where possible, and returns the other jobs. Those
-  /// with the fewest attempts and the least reachable code come first.
+  /// Answers from the cache where possible, and returns the other jobs. Urgent
+  /// ones come first, then those with the fewest attempts and the least code.
   std::vector<Job> schedule();
   /// Sets the key and the known members of \p J, which analyzes \p F.
   void identify(const Function &F, Job &J);
@@ -193,7 +193,7 @@ void Engine::identify(const Function &F, Job &J) {
 }
 
 std::vector<Job> Engine::schedule() {
-  std::multimap<std::pair<int64_t, uint64_t>, Job> ByCost;
+  std::multimap<std::tuple<bool, int64_t, uint64_t>, Job> ByCost;
   for (const json::Object *Entry : objectsOf(Request, "functions")) {
     Job J = {Entry};
     const Function *F = functionOf(*Entry);
@@ -210,7 +210,8 @@ std::vector<Job> Engine::schedule() {
         integerOf(Request, "milliseconds") <= integerOf(Cached, "validUpTo"))
       J.finish(std::move(Cached));
     else
-      ByCost.insert({{J.Attempts, Units.costOf(*F)}, J});
+      ByCost.insert(
+          {{!integerOf(*Entry, "urgent"), J.Attempts, Units.costOf(*F)}, J});
   }
   std::vector<Job> Order;
   append_range(Order, make_second_range(ByCost));

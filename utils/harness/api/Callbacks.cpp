@@ -89,8 +89,8 @@ implementCallback(const Variable &Callback, ArrayRef<Variable> Siblings) {
   if (isAllocatorCallback(Callback) && !Integers.empty()) {
     if (Block < Pointers.size() &&
         (IsNamed("*realloc*") || Pointers.size() > 1))
-      return {"realloc",
-              "realloc(" + Pointers[Block] + ", " + Integers.back() + ")"};
+      return {"realloc", formatv("{1} ? realloc({0}, {1}) : (free({0}), NULL)",
+                                 Pointers[Block], Integers.back())};
     const bool IsProduct = Integers.size() == 2 &&
                            Parts[1 + Block].Bytes == Parts[2 + Block].Bytes;
     return {"alloc", "calloc(" + Integers[0] + ", " +

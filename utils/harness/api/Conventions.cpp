@@ -151,7 +151,8 @@ private:
              API.initializedBy(F) != &P &&
              (&P != F.Parameters.data() || matches(P.Name, "*s") ||
               Element.IsConst);
-    if (!API.objectName(P.Ty).empty() || P.Summary & UsedAsPath)
+    if (!API.objectName(P.Ty).empty() || P.Summary & UsedAsPath ||
+        (Element.IsConst && mentions(P.Name, "*filename")))
       return false;
     if (Element.Kind == TypeKind::Pointer)
       return P.Summary & Indexed || isCursor(P);
@@ -205,6 +206,14 @@ private:
             (Distance > 0 || I == 1 || F.Name.empty() ||
              !pointee(All[I].Var->Ty).IsPlainChar))
           Pair(I, I + Distance);
+    // In `format(out, value, capacity)`, numbers stand between the two.
+    for (size_t I = 0; I < All.size(); ++I)
+      if (pointee(All[I].Var->Ty).Bytes == 1 &&
+          All[I].Var->Summary & WrittenFirst)
+        for (size_t J = I + 1; J < All.size() && isScalar(All[J].Var->Ty); ++J)
+          if (mentions(All[J].Var->Name,
+                       "cap capacity *size max* avail* buflen"))
+            Pair(I, J);
   }
 
   /// Returns true if a parameter other than its extent may bound the array \p
@@ -272,8 +281,10 @@ private:
                   }) &&
            any_of(R.Members,
                   [&](const Variable &M) { return API.isState(R, M); }) &&
-           none_of(R.Members, [](const Variable &M) {
-             return pointsTo(M.Ty, TypeKind::Function);
+           none_of(R.Members, [&](const Variable &M) {
+             // The caller has to provide what the library never assigns.
+             return pointsTo(M.Ty, TypeKind::Function) ||
+                    (pointsTo(M.Ty, TypeKind::Record) && !API.isState(R, M));
            });
   }
 

@@ -13,6 +13,55 @@ const Step *Harness::findStep(StringRef Name) const {
   return It != Steps.end() && It->Name == Name ? &*It : nullptr;
 }
 
+static const char RunProgram[] = R"(
+#include <fcntl.h>
+#include <unistd.h>
+/* Runs a program with the words of ARGUMENTS. PATH is its standard input, and replaces @@. */
+static int run_program(int (*entry)(int, char **, char **), const char *name, char *arguments, char *path) {
+  extern char **environ;
+  char *argv[33] = {strdup(name)};
+  int argc = 1;
+  for (char *word = strtok(arguments, " "); word && argc < 32; word = strtok(NULL, " "))
+    argv[argc++] = strdup(strcmp(word, "@@") ? word : path);
+  dup2(open(path, O_RDONLY), STDIN_FILENO);
+  return entry(argc, argv, environ);
+}
+)";
+
+std::string Harness::addEntryPoint(EntryKind Kind, StringRef Name) {
+  Step S;
+  S.Entry = Kind;
+  S.IsParser = true;
+  // The name becomes part of C code.
+  for (const char C : Name)
+    S.Function += isAlnum(C) || C == '-' || C == '.' ? C : '_';
+  S.Comment = S.Function;
+  S.Name = (Kind == EntryKind::Program ? "main__" : "fuzz__") + S.Function;
+  std::replace_if(
+      S.Name.begin(), S.Name.end(), [](char C) { return !isAlnum(C); }, '_');
+  while (findStep(S.Name))
+    S.Name += '_';
+  if (Kind == EntryKind::Program) {
+    Callbacks["run_program"] = RunProgram;
+    S.Draws = {
+        {Draw::Kind::Path, "file", "char *@", "tv_path()", 'd'},
+        {Draw::Kind::Buffer, "arguments", "char *@", "tv_string(0)", 'd'}};
+    S.Call =
+        "run_program(__real_main, \"" + S.Function + "\", $arguments, $file)";
+  } else {
+    S.Draws = {
+        {Draw::Kind::Buffer, "data", "const uint8_t *@", "tv_input(1, 0)", 'd'},
+        {Draw::Kind::Number, "size", "size_t @", "tv_count()"}};
+    S.Call = "LLVMFuzzerTestOneInput($data, $size)";
+  }
+  return Steps
+      .insert(
+          partition_point(
+              Steps, [&](const Step &Other) { return Other.Name < S.Name; }),
+          S)
+      ->Name;
+}
+
 /// Returns for each type the simplest step that constructs it, or null.
 static std::vector<const Step *> simplestProducers(const Harness &H) {
   std::vector<const Step *> Producers(H.Types.size()), Known;
@@ -63,6 +112,8 @@ std::string explainEmptyHarness(const Harness &H) {
 
 std::string printLibraryDeclarations(const Harness &H) {
   std::string Text;
+  for (const std::string &Macro : H.PrivateMacros)
+    Text += "#undef " + Macro + "\n";
   for (const std::string &Header : H.Headers)
     Text += "#include \"" + Header + "\"\n";
   for (const std::string &Line : H.Declarations)
@@ -93,6 +144,7 @@ const char *const FuzzerRuntime[] = {
 #include "transver/harness-objects.inc"
     ,
 #include "transver/harness-mutator.inc"
+#include "llvm/Support/FormatVariadic.h"
 };
 
 void printRuntimeFile(raw_ostream &OS, StringRef Text) {
@@ -108,6 +160,13 @@ void printStep(raw_ostream &OS, const Harness &H, const Step &S) {
   };
   OS << "\n/* " << S.Comment << " */\nstatic void step_" << S.Name
      << "(void) {\n";
+  if (S.Entry == EntryKind::Program)
+    Line("int " + S.Name +
+         "_main(int, char **, char **), (*__real_main)(int, char **, char **) "
+         "= " +
+         S.Name + "_main");
+  if (S.Entry == EntryKind::FuzzTarget)
+    Line("int " + S.Name + "_LLVMFuzzerTestOneInput(const uint8_t *, size_t)");
   for (const Draw &D : S.Draws) {
     Line(declare(D.Spelling, D.Name) + " = " +
          (D.Choices.empty()
@@ -123,7 +182,9 @@ void printStep(raw_ostream &OS, const Harness &H, const Step &S) {
   for (const std::string &Guard : S.Guards)
     Line("if (!(" + Guard + "))\n    return");
   Line("tv_enter()");
-  if (!S.Call.empty())
+  if (S.Entry == EntryKind::FuzzTarget)
+    Line(S.Name + "_" + S.Call);
+  else if (!S.Call.empty())
     Line((S.ResultSpelling.empty()
               ? ""
               : declare(S.ResultSpelling, "result") + " = ") +
@@ -140,6 +201,18 @@ void printStep(raw_ostream &OS, const Harness &H, const Step &S) {
   OS << "}\n";
 }
 
+void printInitializers(raw_ostream &OS, const Harness &H) {
+  std::string Calls;
+  for (const Step &S : H.Steps)
+    if (S.Entry == EntryKind::FuzzTarget)
+      Calls += formatv("  __attribute__((weak)) int {0}(int *, char ***);\n  "
+                       "if ({0})\n    {0}(argc, argv);\n",
+                       S.Name + "_LLVMFuzzerInitialize");
+  if (!Calls.empty())
+    OS << "\nvoid tv_initialize_targets(int *argc, char ***argv) {\n"
+       << Calls << "}\n";
+}
+
 void printTables(raw_ostream &OS, const Harness &H) {
   const auto TypeName = [&](unsigned Type) {
     return "TYPE_" + H.Types[Type].Name;
@@ -151,11 +224,14 @@ void printTables(raw_ostream &OS, const Harness &H) {
       if (D.Field)
         OS << D.Field;
     std::vector<StringRef> Flags;
-    for (const auto &[IsSet, Name] : {std::pair(S.IsSetup, "TV_SETUP"),
-                                      {S.StoresGlobalPointers, "TV_GLOBAL"},
-                                      {S.IsStateful, "TV_STATEFUL"},
-                                      {S.IsParser, "TV_PARSER"},
-                                      {S.ModifiesObjects, "TV_UPDATES"}})
+    for (const auto &[IsSet, Name] :
+         {std::pair(S.IsSetup, "TV_SETUP"),
+          {S.StoresGlobalPointers, "TV_GLOBAL"},
+          {S.IsStateful, "TV_STATEFUL"},
+          {S.IsParser, "TV_PARSER"},
+          {S.Entry == EntryKind::FuzzTarget, "TV_FUZZ_TARGET"},
+          {S.Entry == EntryKind::Program, "TV_PROGRAM"},
+          {S.ModifiesObjects, "TV_UPDATES"}})
       if (IsSet)
         Flags.push_back(Name);
     OS << "\", " << (Flags.empty() ? "0" : join(Flags, " | ")) << ", "
@@ -198,6 +274,7 @@ std::string printHarness(const Harness &H) {
     OS << Callback.second;
   for (const Step &S : H.Steps)
     printStep(OS, H, S);
+  printInitializers(OS, H);
   printTables(OS, H);
   OS << "\n/*=== The runtime, which is the same for all libraries ===*/\n\n"
         "#if defined(TV_VERIFIER) || defined(__CPROVER__)\n";

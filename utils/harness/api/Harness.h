@@ -46,6 +46,7 @@ struct Draw {
   /// When a memory error may be the caller's fault, since the function does not
   /// validate this value.
   enum class Doubt { Never, IfNonzero, Always } IsDoubtful = Doubt::Never;
+  size_t Parameter = SIZE_MAX; ///< The position at which it is passed, if any.
 };
 
 /// An object that a step makes available to later steps.
@@ -54,7 +55,11 @@ struct Product {
   std::string Expression, Condition, Flags;
 };
 
+/// Code that the project has written to process one input.
+enum class EntryKind { None, FuzzTarget, Program };
+
 struct Step {
+  EntryKind Entry = EntryKind::None;
   std::string Name, Comment;
   /// The public function that it calls; empty if it only fills in a struct.
   std::string Function;
@@ -84,6 +89,8 @@ struct ObjectType {
 };
 
 struct Harness {
+  /// The macros of the library's own build, which its headers must not see here.
+  std::vector<std::string> PrivateMacros;
   std::vector<std::string> Headers;
   std::vector<std::string> Declarations; ///< Stand in for a missing header.
   std::map<std::string, std::string> Callbacks; ///< Definitions by name.
@@ -94,9 +101,11 @@ struct Harness {
   /// The public functions without a step, each with the reason.
   std::map<std::string, std::string> Skipped;
   bool FailsAllocations = false;
-  /// The only step calls a fuzz target that the project has written itself.
-  bool WrapsFuzzTarget = false;
 
+  /// Adds a step that runs the fuzz target or program \p Name, and returns the
+  /// step's name. That name and `_` must be put before the symbols `main` and
+  /// `LLVMFuzzer*` of its code, so that one executable can hold many.
+  std::string addEntryPoint(EntryKind Kind, llvm::StringRef Name);
   const Step *findStep(llvm::StringRef Name) const;
   /// Removes the steps for which \p Reason returns a nonempty string, and those
   /// that then lack an object.
@@ -106,9 +115,18 @@ struct Harness {
   std::vector<const Step *> sequenceFor(const Step &Last) const;
 };
 
+/// The public functions that a harness calls.
+enum class CalledFunctions {
+  None,
+  Harmless, ///< Those that seem to leave files, processes and the network alone.
+  All       ///< For a harness that runs only in the sandbox.
+};
+
 /// Plans a harness for the linked \p Library. Fails if one of the user's
 /// conventions is invalid. The result may have no steps.
-llvm::Expected<Harness> planHarness(const Interface &Library);
+llvm::Expected<Harness>
+planHarness(const Interface &Library,
+            CalledFunctions Called = CalledFunctions::Harmless);
 
 /// Returns the error message for a harness without steps.
 std::string explainEmptyHarness(const Harness &H);

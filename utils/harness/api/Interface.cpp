@@ -18,19 +18,26 @@ bool fromJSON(const json::Value &V, TypeKind &Kind, json::Path P) {
   return IsNumber;
 }
 
+// A struct is an array of its fields. A project has millions of them, and an
+// llvm::json::Object takes kilobytes.
 // clang-format off
-#define STRUCT(NAME) json::Value toJSON(const NAME &S) { json::Object O;
-#define FIELD(TYPE, NAME) O[#NAME] = S.NAME;
-#define END return O; }
+#define STRUCT(NAME) json::Value toJSON(const NAME &S) { json::Array A;
+#define FIELD(TYPE, NAME) A.push_back(S.NAME);
+#define END return A; }
 #include "harness/api/Interface.def"
 
 #define STRUCT(NAME)                                                           \
   bool fromJSON(const json::Value &V, NAME &S, json::Path P) {                 \
-    json::ObjectMapper O(V, P);                                                \
-    return O
-#define FIELD(TYPE, NAME) && O.map(#NAME, S.NAME)
+    const json::Array *A = V.getAsArray();                                     \
+    size_t I = 0;                                                              \
+    const auto Read = [&](auto &Field) {                                       \
+      return I < A->size() && fromJSON((*A)[I++], Field, P);                   \
+    };                                                                         \
+    return A
+#define FIELD(TYPE, NAME) && Read(S.NAME)
 #define END ; }
 #include "harness/api/Interface.def"
+#include "llvm/ADT/StringExtras.h"
 // clang-format on
 
 const Type &pointee(const Type &T) {
@@ -134,10 +141,13 @@ Interface link(std::vector<Interface> Units) {
       if (!is_contained(To, Text))
         To.push_back(Text);
   };
+  StringSet<> Records;
   for (Interface &Unit : Units) {
     for (Function &F : Unit.Functions)
       All.Functions.emplace_back(std::move(F)).Unit = &Unit - Units.data();
-    append_range(All.Records, Unit.Records);
+    for (Record &R : Unit.Records)
+      if (Records.insert(R.Name + join(R.Headers, " ")).second)
+        All.Records.push_back(std::move(R));
     AddNew(All.Declarations, Unit.Declarations);
     AddNew(All.Conventions, Unit.Conventions);
   }

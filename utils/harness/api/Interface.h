@@ -55,7 +55,9 @@ enum UseKind : int64_t {
   SignTested = 1 << 14,
   AllocationSize = 1 << 15,
   Subscript = 1 << 16, ///< The number is added to a pointer.
-  AllUses = (1 << 17) - 1
+  /// It is passed to strlen() only if a length is negative or zero.
+  OptionalString = 1 << 17,
+  AllUses = (1 << 18) - 1
 };
 
 enum Effect : int64_t {

@@ -17,7 +17,7 @@ namespace {
 constexpr int MaxObjectArguments = 4, MaxFields = 24;
 
 /// Functions that must not get arbitrary arguments, or that would stall a
-/// fuzzer. The harness may run outside of a sandbox.
+/// fuzzer, outside of the sandbox.
 constexpr StringLiteral UnsafeToFuzz =
     "system popen execl* execv* posix_spawn* fork vfork daemon kill socket "
     "getaddrinfo gethostbyname dlopen "
@@ -55,15 +55,14 @@ std::string defineInterceptors(const Interface &Library) {
 
 class HarnessPlanner {
 public:
-  explicit HarnessPlanner(const Interface &Library)
-      : Library(Library), API(Library, headerPatterns(Library.Conventions)),
-        Graph(Library) {}
+  HarnessPlanner(const Interface &Library, CalledFunctions Called)
+      : Library(Library), Called(Called),
+        API(Library, headerPatterns(Library.Conventions)), Graph(Library) {}
 
   Expected<Harness> run() {
     H.Interceptors = defineInterceptors(Library);
-    for (const Function &F : Library.Functions)
-      if (F.Name == "LLVMFuzzerTestOneInput" && F.Parameters.size() == 2)
-        return wrapFuzzTarget(F);
+    if (Called == CalledFunctions::None)
+      return std::move(H);
     int64_t Balance = 0;
     for (const Function &F : Library.Functions)
       Balance += F.CheckedAllocations - F.UncheckedAllocations;
@@ -99,17 +98,6 @@ public:
   }
 
 private:
-  Harness wrapFuzzTarget(Function F) {
-    CallConvention Call;
-    Call.Parameters = {{&F.Parameters[0], Role::Input, {}, 1},
-                       {&F.Parameters[1], Role::Extent}};
-    F.Effects = 0;
-    H.Declarations = {F.Prototype + ";"};
-    H.Steps.push_back(StepBuilder(F, Call, API, H).buildCall());
-    H.WrapsFuzzTarget = H.Steps[0].IsParser = true;
-    return std::move(H);
-  }
-
   void markParsers() {
     const auto Reach = [&](const Step &S) {
       const bool TakesData = any_of(S.Draws, [](const Draw &D) {
@@ -154,6 +142,8 @@ private:
       if (C.R == Role::Unsupported)
         return "no convention fits '" +
                declare(C.Var->Ty.Spelling, C.Var->Name) + "'";
+    if (Called == CalledFunctions::All)
+      return "";
     if (F.Effects & CreatesFiles &&
         none_of(Call.Parameters,
                 [](const Convention &C) { return C.R == Role::Path; }))
@@ -287,6 +277,7 @@ private:
   }
 
   const Interface &Library;
+  const CalledFunctions Called;
   const PublicInterface API;
   const CallGraph Graph;
   Harness H;
@@ -297,8 +288,9 @@ private:
 
 } // namespace
 
-Expected<Harness> planHarness(const Interface &Library) {
-  return HarnessPlanner(Library).run();
+Expected<Harness> planHarness(const Interface &Library,
+                              CalledFunctions Called) {
+  return HarnessPlanner(Library, Called).run();
 }
 
 } // namespace transver::api

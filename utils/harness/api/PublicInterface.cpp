@@ -53,7 +53,7 @@ void PublicInterface::selectFunctions(const Interface &Library,
   };
   StringSet<> Seen;
   for (const Function &F : Library.Functions) {
-    if (F.IsHidden || matches(F.Name, "_* *__* main") ||
+    if (F.IsHidden || matches(F.Name, "_* *__* main LLVMFuzzer*") ||
         mentions(F.Name, "internal impl unsafe unchecked") ||
         (HasExports && !F.IsExported && !F.IsStatic) ||
         (HasHeaders ? F.Headers.empty() || !IsPublic(F.Headers[0])

@@ -35,8 +35,12 @@ StepBuilder::StepBuilder(const Function &F, const CallConvention &Call,
     for (size_t I = 0; I < Arguments.size(); ++I)
       if (const Convention &C = Call.Parameters[I];
           C.R != Role::Extent &&
-          (C.R == Role::Object || C.R == Role::ObjectInOut) == IsObject)
+          (C.R == Role::Object || C.R == Role::ObjectInOut) == IsObject) {
+        const size_t First = S.Draws.size();
         Arguments[I] = drawArgument(C);
+        if (First < S.Draws.size())
+          S.Draws[First].Parameter = I;
+      }
 }
 
 std::string StepBuilder::draw(Draw::Kind K, std::string Name,
@@ -139,6 +143,8 @@ std::string StepBuilder::drawArray(const Convention &C) {
       draw(Draw::Kind::Number, IsDirect ? Extent.Name : "count", "size_t @",
            "tv_count()");
   std::string &Argument = Arguments[*C.Extent];
+  if (C.Var->Summary & OptionalString && !C.has("TV_TERMINATED"))
+    S.Guards.push_back(Count + " > 0");
   if (IsDirect) {
     Argument = Count;
     if (Extent.Ty.Bytes < 4)
@@ -253,6 +259,9 @@ std::string StepBuilder::drawNumber(const Convention &C) {
       S.ModifiesObjects && F.Parameters.size() == 2 &&
       mentions(F.Name, "*set*") && V.Summary & Stored)
     S.Doubt = F.Name + "() may require a valid '" + V.Name + "'";
+  if (isSize(V) && isDefiniteDestructorName(F.Name) &&
+      F.Parameters[0].Summary & Freed)
+    S.Doubt = F.Name + "() may require the original '" + V.Name + "'";
   // A size that is passed to an allocator describes no existing memory.
   if (suggestsIndex(V.Name) && !IsValidated)
     S.Draws.back().IsDoubtful = Draw::Doubt::Always;
@@ -395,6 +404,9 @@ Step StepBuilder::buildCall() && {
   if (!S.Products.empty() && isConstructorName(F.Name) &&
       mentions(F.Name, "reference"))
     S.Doubt = "a reference may not support every operation";
+  if (S.Products.empty() && S.Needs.size() == 1 && S.ModifiesObjects &&
+      matches(F.Name, "*_init *Init"))
+    S.Doubt = F.Name + "() may require an object that is not in use";
   S.IsSetup = S.IsStateful && S.Needs.empty() && S.Products.empty() &&
               mentions(F.Name, "init initiali*e setup startup");
   return std::move(S);

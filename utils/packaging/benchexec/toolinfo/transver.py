@@ -84,12 +84,15 @@ class Tool(BaseTool2):
     def determine_result(self, run):
         for line in run.output:
             line = re.sub(r"^violated\(", "false(", line)  # if the property is not given as a file
-            if line in ("true", "proved") or line.startswith("1 function: 1 proved"):
+            counts = re.match(r"\d+ functions?: \d+ proved, (\d+) violated, (\d+) unknown", line)
+            if counts:
+                line = "false()" if int(counts[1]) else "unknown" if int(counts[2]) else "true"
+            if line in ("true", "proved"):
                 return result.RESULT_TRUE_PROP
-            if line.startswith(("false(", "1 function: 0 proved, 1 violated")):
+            if line.startswith("false("):
                 part = re.search(r"^  violated formula: G (\S+)$", run.output.text, re.M)
                 return VIOLATIONS.get(f"false({part[1]})" if part else line, result.RESULT_FALSE_PROP)
-            if line == "unknown" or line.startswith("1 function: 0 proved"):
+            if line == "unknown":
                 return result.RESULT_UNKNOWN
         return result.RESULT_ERROR
 

@@ -58,7 +58,10 @@ enum {
   TV_GLOBAL = 2, /* It stores pointers in global variables. */
   TV_STATEFUL = 4, /* It affects later steps through global variables. */
   TV_PARSER = 8, /* It takes data and reaches much of the library. */
-  TV_UPDATES = 16 /* It modifies an object. */
+  TV_UPDATES = 16, /* It modifies an object. */
+  TV_FUZZ_TARGET = 32, /* It runs a fuzz target of the project. */
+  TV_PROGRAM = 64, /* It runs a program, on a file and with a command line. */
+  TV_ENTRY = TV_FUZZ_TARGET | TV_PROGRAM
 };
 struct tv_step {
   const char *name;

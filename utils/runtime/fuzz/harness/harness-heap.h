@@ -11,6 +11,7 @@
 #define TV_ON_LIMIT(is_one_block) ((void)0)
 #define TV_ON_UNKNOWN_FREE(pointer) ((void)0)
 #define TV_ON_LEAVE() ((void)0)
+#define TV_TEMPORARY_FILE tmpfile
 #define TV_MAY_RUN(step) 1
 #define TV_NEXT_VARIANT(sequence) 0
 #define TV_MAY_BE_SLOW() (tv_random(32) == 0)
@@ -28,7 +29,16 @@ static struct tv_block {
 } tv_blocks[TV_MAX_BLOCKS];
 static unsigned tv_block_count, tv_tree, tv_epoch;
 static size_t tv_heap_size;
-static unsigned tv_allocations_until_failure;
+
+/* The allocation that fails is the COUNT-th of a call. If SITE is not 0, only those count that come
+ * from the SITE-th place that allocates. So a rare allocation can fail after thousands of others.
+ */
+#define TV_FAILURE(site, count) ((site) << 8 | (count))
+static struct {
+  unsigned site, remaining, site_count;
+  uintptr_t sites[255];
+} tv_failure;
+static unsigned tv_allocation_count; /* Since tv_enter(). */
 static __thread volatile int tv_in_execution, tv_in_call, tv_in_allocator;
 
 static unsigned tv_priority(unsigned block) {
@@ -165,14 +175,22 @@ static enum tv_origin tv_origin_of(const char *caller) {
   return __executable_start <= caller && caller < __etext ? TV_BY_LIBRARY : TV_BY_SYSTEM;
 }
 
+static int tv_is_failing(uintptr_t site) {
+  unsigned index = 0;
+  tv_allocation_count++;
+  while (index < tv_failure.site_count && tv_failure.sites[index] != site)
+    index++;
+  if (index == tv_failure.site_count && index < tv_failure.site)
+    tv_failure.sites[tv_failure.site_count++] = site;
+  return (!tv_failure.site || index + 1 == tv_failure.site) && !--tv_failure.remaining;
+}
+
 static int tv_refuses(size_t size, enum tv_origin origin, uintptr_t site) {
-  (void)site;
   if (size > TV_MAX_BLOCK_SIZE || tv_heap_size > TV_MAX_HEAP_SIZE ||
       tv_block_count > TV_MAX_BLOCKS - 1024)
     TV_ON_LIMIT(size > TV_MAX_BLOCK_SIZE);
-  else if (origin == TV_BY_LIBRARY && size && tv_allocations_until_failure &&
-           !--tv_allocations_until_failure)
-    TV_TRACE("failed %llx", (unsigned long long)site);
+  else if (origin == TV_BY_LIBRARY && size && tv_failure.remaining && tv_is_failing(site))
+    TV_TRACE("failed %llx %u", (unsigned long long)site, tv_allocation_count);
   else
     return 0;
   errno = ENOMEM;

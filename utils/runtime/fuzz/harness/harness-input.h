@@ -1,7 +1,7 @@
 /* The fuzzer's input, and the values that steps draw from it. Any bytes decode to a sequence of
  * calls:
  *
- *   call   = name of the step, 0, the three bytes of tv_call, one field for each draw
+ *   call   = name of the step, 0, the four bytes of tv_call, one field for each draw
  *   field  = number (8 bytes), and for data also its size (2 bytes) and its bytes
  *
  * Integers are little-endian. The number 0 always selects the most ordinary value. */
@@ -24,7 +24,7 @@ struct tv_call {
   const struct tv_step *step;
   uint8_t repetitions;
   uint8_t stride; /* Is added to the values in each repetition, so that keys differ. */
-  uint8_t failing_allocation;
+  uint16_t failing_allocation; /* See TV_FAILURE. */
   struct tv_field fields[TV_MAX_FIELDS];
 };
 struct tv_sequence {
@@ -80,7 +80,7 @@ static void tv_decode(const uint8_t *at, size_t size, struct tv_sequence *sequen
     call->step = tv_step_named(name);
     call->repetitions = tv_read_number(&at, end, 1);
     call->stride = tv_read_number(&at, end, 1);
-    call->failing_allocation = tv_read_number(&at, end, 1);
+    call->failing_allocation = tv_read_number(&at, end, 2);
     for (unsigned i = 0; call->step->fields[i]; i++) {
       struct tv_field *field = &call->fields[i];
       field->number = tv_read_number(&at, end, 8);
@@ -104,7 +104,7 @@ static size_t tv_encode(const struct tv_sequence *sequence, uint8_t *out, size_t
   uint8_t *at = out;
   for (const struct tv_call *call = sequence->calls; call < sequence->calls + sequence->count;
        call++) {
-    size_t size = strlen(call->step->name) + 4;
+    size_t size = strlen(call->step->name) + 5;
     for (unsigned i = 0; call->step->fields[i]; i++)
       size += 10 + call->fields[i].size;
     if (size > capacity - (at - out))
@@ -113,7 +113,7 @@ static size_t tv_encode(const struct tv_sequence *sequence, uint8_t *out, size_t
       continue;
     *at++ = call->repetitions;
     *at++ = call->stride;
-    *at++ = call->failing_allocation;
+    at = tv_write_number(at, call->failing_allocation, 2);
     for (unsigned i = 0; call->step->fields[i]; i++) {
       const struct tv_field *field = &call->fields[i];
       at = tv_write_number(at, field->number, 8);
@@ -259,7 +259,7 @@ void *tv_zeroed(size_t size, int flags) {
 
 FILE *tv_stream(int flags) {
   const void *data = tv_input(1, TV_TERMINATED);
-  FILE *file = tv_file_count < sizeof tv_files / sizeof *tv_files ? tmpfile() : NULL;
+  FILE *file = tv_file_count < sizeof tv_files / sizeof *tv_files ? TV_TEMPORARY_FILE() : NULL;
   tv_is_unavailable |= !file;
   if (!file)
     return NULL;

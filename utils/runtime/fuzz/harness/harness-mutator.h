@@ -55,14 +55,15 @@ static void tv_mutate_pump(struct tv_field *field) {
   field->number = TV_PUMP(start, 1 + tv_random(rest < most ? rest : most), copies);
 }
 
-/* Returns a random field of one of the KINDS, or NULL. */
+/* Returns a random field of one of the KINDS, or NULL. It is rarely a command line, which most
+ * mutations make invalid. */
 static struct tv_field *tv_pick_field(struct tv_sequence *sequence, const char kinds[2]) {
   struct tv_field *field = NULL;
   unsigned count = 0;
   for (struct tv_call *call = sequence->calls; call < sequence->calls + sequence->count; call++)
     for (unsigned i = 0; call->step->fields[i]; i++)
       if ((call->step->fields[i] == kinds[0] || call->step->fields[i] == kinds[1]) &&
-          !tv_random(++count))
+          !(i && call->step->flags & TV_PROGRAM && tv_random(8)) && !tv_random(++count))
         field = &call->fields[i];
   return field;
 }
@@ -98,7 +99,12 @@ static int tv_mutate_data(struct tv_sequence *sequence) {
   if (field < sequence->calls[1].fields && sequence->calls[0].step->flags & TV_PARSER &&
       tv_random(2))
     sequence->count = 1;
-  if (choice == 0 || (choice > 44 && sequence->count > 1)) {
+  if (sequence->calls[0].step->flags & TV_PROGRAM && field != sequence->calls[0].fields &&
+      field->size < 200 && choice % 2) {
+    memcpy(data + 3, field->data, field->size);
+    memcpy(data, (char[]){'-', "aA"[tv_random(2)] + tv_random(26), ' '}, 3);
+    *field = (struct tv_field){0, data, field->size + 3};
+  } else if (choice == 0 || (choice > 44 && sequence->count > 1)) {
     field->number = tv_random(2) ? TV_USE_NULL : TV_USE_ALIAS;
   } else if (choice == 1) {
     *field = *tv_pick_field(sequence, "d");
@@ -193,11 +199,12 @@ static int tv_data_index(const struct tv_step *step) {
 static int tv_switch_reader(struct tv_call *call) {
   const struct tv_step *picked = call->step;
   unsigned count = 0;
-  if (tv_data_index(call->step) < 0)
+  if (tv_data_index(call->step) < 0 || call->step->flags & TV_PROGRAM)
     return 0;
   for (const struct tv_step *step = tv_steps; step < tv_steps + tv_step_count; step++)
-    if (step->flags & TV_PARSER && step->produces == call->step->produces &&
-        step->needs[0] == call->step->needs[0] && !tv_random(++count))
+    if (step->flags & TV_PARSER && !((step->flags ^ call->step->flags) & TV_ENTRY) &&
+        step->produces == call->step->produces && step->needs[0] == call->step->needs[0] &&
+        !tv_random(++count))
       picked = step;
   if (picked == call->step)
     return 0;
@@ -230,6 +237,12 @@ static int tv_add_step(struct tv_sequence *sequence, int restarts) {
   return tv_insert_step(sequence, at, type ? tv_pick_step(type, 0) : step, sample, 0) != at;
 }
 
+static unsigned tv_random_failure(void) {
+  const unsigned number = 1 + tv_random(2 << tv_random(6));
+  return tv_random(2) ? TV_FAILURE(0, number)
+                      : TV_FAILURE(number, 1 + tv_random(2 << tv_random(3)));
+}
+
 /* Returns 0 if the chosen mutation does not apply. */
 static int tv_mutate_once(struct tv_sequence *sequence) {
   const unsigned choice = tv_random(100);
@@ -250,7 +263,7 @@ static int tv_mutate_once(struct tv_sequence *sequence) {
   const unsigned at = tv_random(sequence->count);
   struct tv_call *call = &sequence->calls[at];
   if (choice < 86)
-    return tv_allocations_fail && (call->failing_allocation = 1 + tv_random(2 << tv_random(6)));
+    return tv_may_fail(call->step) && (call->failing_allocation = tv_random_failure());
   if (tv_is_isolated(call->step) || tv_keeps_calls)
     return 0;
   if (choice < 90) {
@@ -297,8 +310,14 @@ size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t capacity, unsi
 /* Replaces the end of the data of TO, or all of it, by the data of FROM. */
 static void tv_splice(struct tv_field *to, struct tv_field from) {
   static uint8_t data[TV_MAX_DATA];
-  const size_t kept =
-      tv_random(2) && to->size + from.size <= sizeof data ? tv_random(to->size + 1) : 0;
+  /* Parts of samples combine well if the format is a sequence of records or statements. */
+  if (tv_keeps_calls && tv_random(4)) {
+    const size_t skipped = tv_random(from.size + 1);
+    from = (struct tv_field){0, from.data + skipped, from.size - skipped};
+  }
+  const size_t kept = (tv_keeps_calls || tv_random(2)) && to->size + from.size <= sizeof data
+                          ? tv_random(to->size + 1)
+                          : 0;
   memcpy(data, to->data, kept);
   memcpy(data + kept, from.data, from.size);
   *to = (struct tv_field){0, data, kept + from.size};
@@ -308,7 +327,7 @@ size_t LLVMFuzzerCustomCrossOver(const uint8_t *data, size_t size, const uint8_t
                                  size_t other_size, uint8_t *out, size_t capacity, unsigned seed) {
   static struct tv_sequence other;
   /* libFuzzer would use this function for every second mutation. */
-  if (seed % 16 || tv_step_count == 1)
+  if (seed % 16)
     return 0;
   struct tv_sequence *sequence = tv_begin_mutation(data, size, seed);
   tv_decode(other_data, other_size, &other);

@@ -106,7 +106,8 @@ int tv_ready(void) {
 }
 
 void tv_enter(void) {
-  TV_TRACE("call %u", tv_allocations_until_failure);
+  TV_TRACE("call");
+  tv_allocation_count = 0;
   tv_in_call = 1;
 }
 
@@ -224,9 +225,16 @@ static void tv_update_holders(void) {
 
 static int tv_has_global_pointers;
 
+/* A project's own entry points are not written for failing allocations. */
+static int tv_may_fail(const struct tv_step *step) {
+  return tv_allocations_fail && !(step->flags & TV_ENTRY);
+}
+
 static void tv_run_call(const struct tv_call *call) {
   tv_current = call;
-  tv_allocations_until_failure = tv_allocations_fail ? call->failing_allocation : 0;
+  tv_failure.remaining = tv_may_fail(call->step) ? call->failing_allocation & 0xff : 0;
+  tv_failure.site = call->failing_allocation >> 8;
+  tv_failure.site_count = 0;
   tv_has_global_pointers |= call->step->flags & TV_GLOBAL;
   tv_is_unavailable = 0;
   for (unsigned i = 0; i <= call->repetitions && !tv_is_unavailable; i++) {

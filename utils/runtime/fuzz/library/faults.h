@@ -19,7 +19,7 @@ enum { MAX_FAULTS = 16, MAX_FRAMES = 48 };
 static struct outcome {
   struct fault faults[MAX_FAULTS];
   unsigned count;
-  int is_abandoned, is_slow, is_huge;
+  int is_abandoned, is_slow, is_huge, has_exited;
 } outcome;
 
 static jmp_buf recovery;
@@ -114,6 +114,11 @@ static _Noreturn void abandon_at(uintptr_t stack) {
 
 static _Noreturn void abandon(void) { abandon_at((uintptr_t)__builtin_frame_address(0)); }
 
+static _Noreturn void end_execution(void) {
+  outcome.has_exited = !outcome.is_abandoned;
+  abandon();
+}
+
 /* Returns true if an invalid access to ADDRESS may be the harness's fault: it is next to a buffer
  * whose size was guessed, or in a buffer of which the library was not expected to take ownership.
  */
@@ -138,7 +143,7 @@ static _Noreturn void invalid_access(uintptr_t address, uintptr_t site) {
 }
 
 #define ON_ACCESS(name)                                                \
-  void __wrap___asan_report_##name(uintptr_t address) {                \
+  void __wrap___asan_report_##name##_noabort(uintptr_t address) {      \
     invalid_access(address, call_site(__builtin_frame_address(0), 2)); \
   }
 #define ON_ARITHMETIC(name)                                          \
@@ -151,9 +156,16 @@ static _Noreturn void invalid_access(uintptr_t address, uintptr_t site) {
     add_fault(kind, call_site(__builtin_frame_address(0), 2)); \
     abandon();                                                 \
   }
-#define ON_EXIT(name)      \
-  void __real_##name(int); \
-  void __wrap_##name(int status) { tv_in_call ? abandon() : __real_##name(status); }
+/* The arguments of these functions are integers and pointers, and so are passed in the same way. */
+#define REPLACE(name, result)                                          \
+  long __real_##name(long, long, long, long, long, long);              \
+  long __wrap_##name(long a, long b, long c, long d, long e, long f) { \
+    return tv_in_call && is_in_library(__builtin_return_address(0))    \
+               ? result                                                \
+               : __real_##name(a, b, c, d, e, f);                      \
+  }
+#define ON_EXIT(name) REPLACE(name, (end_execution(), 0))
+#define SKIPPED(name) REPLACE(name, 0)
 #define CHECKED(name)
 #include "wrapped.def"
 
@@ -225,7 +237,10 @@ static void __transver_on_signal(int number, siginfo_t *info, void *context) {
     const unsigned elapsed = ++ticks - start_tick;
     if (tv_in_execution && elapsed > 5000)
       _exit(EXIT_FAILURE);
-    if (!tv_in_call || tv_in_allocator || (in_report && !is_in_library((void *)code)) ||
+    /* Other code may hold a lock. Entry points call much of it, such as operator new. */
+    const int may_hold_lock =
+        in_report || (mode >= CampaignFuzzTargets && elapsed < tick_limit + 16);
+    if (!tv_in_call || tv_in_allocator || (may_hold_lock && !is_in_library((void *)code)) ||
         (elapsed <= tick_limit + tv_pumped_size / 2048 && !outcome.is_abandoned))
       return;
     tv_in_call = 0;
@@ -246,6 +261,9 @@ static void __transver_on_signal(int number, siginfo_t *info, void *context) {
 static void install_handlers(void) {
   static char handler_stack[1 << 18];
   for (const struct basic_block *b = __start___sancov_pcs; b < __stop___sancov_pcs; b++) {
+    /* The linker puts the initializers of C++ objects before the runtimes. */
+    if (b->address < (uintptr_t)install_handlers)
+      continue;
     library_begin = b->address < library_begin ? b->address : library_begin;
     library_end = b->address > library_end ? b->address : library_end;
   }

@@ -32,7 +32,8 @@ static int still_fails(const struct minimizer *m) {
 static void minimize_failure(const struct minimizer *m, struct tv_call *call) {
   const struct tv_call before = *call;
   call->repetitions = 0;
-  for (call->failing_allocation = 1; call->failing_allocation < before.failing_allocation;
+  for (call->failing_allocation = 1;
+       call->failing_allocation < before.failing_allocation && call->failing_allocation <= 64;
        call->failing_allocation++)
     if (still_fails(m))
       return;

@@ -5,9 +5,31 @@
 
 #include <stdint.h>
 
-enum { CampaignMaxKeys = 1 << 14, CampaignMaxBlocks = 1 << 19 };
+enum { CampaignMaxKeys = 1 << 14, CampaignMaxBlocks = 1 << 21, CampaignMaxWorkers = 256 };
+
+/* The inputs that a process runs. */
+enum CampaignMode { CampaignCalls, CampaignParsers, CampaignFuzzTargets, CampaignPrograms };
+
+/* How close a basic block is to the change under review. */
+enum CampaignProximity {
+  CampaignUnchanged,
+  CampaignChangedFile,
+  CampaignChangedFunction,
+  CampaignChangedLine
+};
+
+struct CampaignWorker {
+  uint64_t Mode, IsPaused; /* Set by the driver. */
+  uint64_t Executions, Discoveries;
+  uint64_t Proximity; /* The highest that it has reached. */
+  /* A hash of the running input, or 0, and the running step. They tell its successor what to avoid.
+   */
+  uint64_t Input, Step;
+  uint64_t Padding; /* Fills a cache line. */
+};
 
 struct CampaignProgress {
+  struct CampaignWorker Workers[CampaignMaxWorkers];
   uint64_t Executions, CandidateCount, CoveredBlocks;
   /* The value of Executions at the latest new basic block or fault. */
   uint64_t LastDiscovery;
@@ -15,12 +37,10 @@ struct CampaignProgress {
 
 struct CampaignState {
   struct CampaignProgress Progress;
-  /* A hash set of the faults that have been recorded. */
+  /* A hash set of the faults that have been recorded, and of what has killed a process. */
   uint64_t Keys[CampaignMaxKeys];
-  /* The address of each basic block, and whether it has been executed. */
-  uint64_t BlockCount;
-  uint64_t Addresses[CampaignMaxBlocks];
-  uint8_t IsCovered[CampaignMaxBlocks];
+  /* These are indexed like SanitizerCoverage's table of basic blocks. */
+  uint8_t IsCovered[CampaignMaxBlocks], Proximity[CampaignMaxBlocks];
 };
 
 #endif

@@ -15,12 +15,15 @@
 #include <signal.h>
 #include <stdio.h>
 #include <sys/mman.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
+#include <time.h>
+#include <stdio_ext.h>
 #include <unistd.h>
 
 struct tv_step;
 struct tv_sequence;
-static FILE *trace;
+static FILE *trace, *memory_file(void);
 static const char *hex(const uint8_t *data, size_t size);
 static uintptr_t call_site(void **frame, int count);
 static void on_limit(int is_one_block), on_unknown_free(void *pointer), on_leave(void);
@@ -33,18 +36,28 @@ static int may_run(const struct tv_step *step), may_be_slow(void),
 #define TV_ON_LIMIT on_limit
 #define TV_ON_UNKNOWN_FREE on_unknown_free
 #define TV_ON_LEAVE on_leave
+#define TV_TEMPORARY_FILE memory_file
 #define TV_MAY_RUN may_run
 #define TV_NEXT_VARIANT next_variant
 #define TV_MAY_BE_SLOW may_be_slow
 #include "runtime/fuzz/harness/harness-mutator.h"
 
+static struct CampaignState *campaign;
+static volatile struct CampaignWorker *worker;
+static enum CampaignMode mode;
+extern uint8_t __start___sancov_cntrs[], __stop___sancov_cntrs[];
+static size_t block_count;
+static void enqueue_sweep(const uint8_t *data, size_t size);
+
 #include "faults.h"
+
+#include "directed.h"
+#include "environment.h"
 #include "sweep.h"
 
-/* Time limits for one execution, in ticks. */
-enum { SHORT_LIMIT = 1, NORMAL_LIMIT = 8, LONG_LIMIT = 150 };
+/* Time limits for one execution, in ticks. An entry point processes a whole file. */
+enum { SHORT_LIMIT = 1, NORMAL_LIMIT = 8, LONG_LIMIT = 150, ENTRY_FACTOR = 5 };
 
-static struct CampaignState *campaign;
 static const char *directory, *requested_faults;
 static unsigned chosen; /* The number of the automata's choice that is answered with yes. */
 
@@ -100,27 +113,37 @@ static void find_leaks(void) {
 
 /* Runs SEQUENCE for at most LIMIT ticks, sets `outcome`, and restores the initial state. */
 static void execute(const struct tv_sequence *sequence, unsigned limit) {
-  outcome.count = outcome.is_abandoned = outcome.is_slow = 0;
+  outcome.count = outcome.is_abandoned = outcome.is_slow = outcome.has_exited = 0;
+  FILE *const latest_stream = *open_streams;
   start_tick = ticks;
-  tick_limit = limit;
+  tick_limit = mode >= CampaignFuzzTargets && limit < LONG_LIMIT ? limit * ENTRY_FACTOR : limit;
   choices_until_yes = chosen;
   tv_in_execution = 1;
   if (!_setjmp(recovery)) {
-    tv_run_setup();
+    if (mode < CampaignFuzzTargets)
+      tv_run_setup();
     tv_run_sequence(sequence);
-    find_leaks();
+    /* A program may leave its memory to the system. */
+    if (mode != CampaignPrograms)
+      find_leaks();
   } else if ((uintptr_t)__builtin_frame_address(0) - abandoned_stack < 64 << 20) {
     __asan_unpoison_memory_region((void *)abandoned_stack,
                                   (uintptr_t)__builtin_frame_address(0) - abandoned_stack);
   }
   tv_in_execution = 0;
   outcome.is_huge = tv_pumped_size > TV_PADDING;
+  /* A fuzz target is written to keep its state, which may be expensive to set up. */
+  const int resets =
+      mode != CampaignFuzzTargets || outcome.is_abandoned || tv_current->step->flags & TV_STATEFUL;
+  if (resets)
+    restore_environment(latest_stream);
   for (const struct tv_block *b = tv_blocks + 1; b <= tv_blocks + tv_block_count; b++)
-    if (b->is_live && b->origin != TV_BY_SYSTEM)
+    if (b->is_live && (resets ? b->origin != TV_BY_SYSTEM : b->origin == TV_BY_HARNESS))
       free((void *)b->begin);
   tv_end_execution();
   FOR_SECTIONS(s)
-  uninstrumented_memcpy(s->begin, s->initial, s->end - s->begin);
+  if (resets)
+    uninstrumented_memcpy(s->begin, s->initial, s->end - s->begin);
 }
 
 #include "minimize.h"
@@ -135,6 +158,16 @@ static int claim(uint64_t key) {
         &campaign->Keys[((key >> 32) + probe) % CampaignMaxKeys], 0, key);
     if (!old || old == key)
       return !old;
+  }
+  return 0;
+}
+
+static int is_claimed(uint64_t key) {
+  key |= 1;
+  for (unsigned probe = 0; probe < 64; probe++) {
+    const uint64_t old = campaign->Keys[((key >> 32) + probe) % CampaignMaxKeys];
+    if (!old || old == key)
+      return old == key;
   }
   return 0;
 }
@@ -185,7 +218,9 @@ static void record(const uint8_t *data, size_t size, struct fault fault) {
     campaign->Progress.LastDiscovery = campaign->Progress.Executions;
   /* The process may not survive the minimization of a fault that corrupts memory. */
   write_trace(&sequence, fault, create_candidate(number, ".original"));
-  minimize(&sequence, fault);
+  /* Much that an entry point does is as slow as a hang. */
+  if (fault.kind != HANG || mode < CampaignFuzzTargets)
+    minimize(&sequence, fault);
   write_trace(&sequence, fault, create_candidate(number, ".minimal"));
   /* The input joins the kept corpus, so that the next campaign finds the fault at once. */
   FILE *input = create_candidate(number, "");
@@ -197,28 +232,40 @@ static void record(const uint8_t *data, size_t size, struct fault fault) {
   free(copy);
 }
 
+#include "command-line.h"
+
 #pragma weak __transver_hang_settings
 static void pause_hang_detector(int is_paused) {
   if (&__transver_hang_settings)
     __transver_hang_settings = (struct HangSettings){.is_paused = is_paused, .is_test = 1};
 }
 
+static int is_stuck;
+
 /* Ends an infinite execution at the next tick. */
 void __transver_on_hang(const struct HangReply *reply) {
+  is_stuck = 1;
   if (reply->Verdict == HangInfinite)
     tick_limit = 0;
 }
 
 /* Distinguishes a hang from a slow execution. That is expensive, so it is tried a few times for
- * each function. */
+ * each function, and gets a sixth of the time. */
 static int is_hang(const struct tv_sequence *sequence, struct fault fault) {
+  static unsigned spent;
   const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 16);
-  if (!claim_one_of(mix(~fault.site, age), 2))
+  if (spent > 10 * LONG_LIMIT + ticks / 6 || !claim_one_of(mix(~fault.site, age), 2))
     return 0;
+  const clock_t start = clock();
+  is_stuck = 0;
   pause_hang_detector(0);
   execute(sequence, LONG_LIMIT);
   pause_hang_detector(1);
-  return outcome.is_slow;
+  spent += ticks - start_tick;
+  const int is_waiting = ticks - start_tick > LONG_LIMIT && clock() - start < CLOCKS_PER_SEC / 100;
+  /* Decompressors and interpreters are often slow, and the driver needs seconds to see that. */
+  return outcome.is_slow && (is_stuck || (!is_waiting && (mode < CampaignFuzzTargets ||
+                                                          claim_one_of(mix(HANG, age), 2))));
 }
 
 /*--- Dividing the time ---*/
@@ -228,7 +275,8 @@ static int is_searching;
 
 /* A step that keeps timing out is suspended, so that the other steps get their share. */
 static int may_run(const struct tv_step *step) {
-  return !is_searching || suspended_until[step - tv_steps] <= ticks;
+  worker->Step = step - tv_steps;
+  return !is_searching || step->flags & TV_ENTRY || suspended_until[step - tv_steps] <= ticks;
 }
 
 /* Huge inputs get a tenth of the time. */
@@ -245,12 +293,11 @@ static void account_for_time(void) {
   }
 }
 
-extern uint8_t __start___sancov_cntrs[], __stop___sancov_cntrs[];
 extern __thread uintptr_t __sancov_lowest_stack;
 
 /* Returns true if the execution has reached a new basic block. */
 static int record_coverage(void) {
-  const size_t count = campaign->BlockCount;
+  const size_t count = block_count;
   uint8_t unseen = 0;
   for (size_t i = 0; i < count; i++)
     unseen |= __start___sancov_cntrs[i] & ~campaign->IsCovered[i];
@@ -262,10 +309,24 @@ static int record_coverage(void) {
       campaign->IsCovered[i] = 0xff;
       campaign->Progress.CoveredBlocks++;
     }
+  worker->Discoveries++;
   return 1;
 }
 
-static void initialize(void) {
+/* Keeps this process from dying in the same way as its predecessors. */
+static void avoid_fatal_inputs(void) {
+  if (worker->Input) {
+    claim(worker->Input);
+    claim_one_of(mix(~worker->Step, 0), 2);
+  }
+  for (uint64_t i = 0; i < tv_step_count; i++)
+    if (!tv_steps[i].produces && !(tv_steps[i].flags & TV_PARSER) && is_claimed(mix(mix(~i, 0), 0)))
+      suspended_until[i] = UINT_MAX;
+}
+
+__attribute__((weak)) void tv_initialize_targets(int *argc, char ***argv);
+
+int LLVMFuzzerInitialize(int *argc, char ***argv) {
   char path[PATH_MAX];
   directory = getenv("TRANSVER_CAMPAIGN");
   snprintf(path, sizeof path, "%s/state", directory);
@@ -276,18 +337,32 @@ static void initialize(void) {
     _exit(EXIT_FAILURE);
   }
   close(file); /* The library may take any integer argument for a descriptor. */
+  worker = &campaign->Progress.Workers[atoi(getenv("TRANSVER_WORKER"))];
+  mode = worker->Mode;
+  if (mode == CampaignFuzzTargets)
+    tv_initialize_targets(argc, argv);
+  return 0;
+}
+
+/* Must run after libFuzzer has installed its handlers. */
+static void initialize(void) {
   const size_t blocks = __stop___sancov_pcs - __start___sancov_pcs;
-  campaign->BlockCount = blocks < CampaignMaxBlocks ? blocks : CampaignMaxBlocks;
-  for (size_t i = 0; i < campaign->BlockCount; i++)
-    campaign->Addresses[i] = __start___sancov_pcs[i].address;
+  block_count = blocks < CampaignMaxBlocks ? blocks : CampaignMaxBlocks;
   uninstrumented_memcpy = (void *(*)(void *, const void *, size_t))dlsym(RTLD_NEXT, "memmove");
   FOR_SECTIONS(s)
   s->initial = uninstrumented_memcpy(malloc(s->end - s->begin), s->begin, s->end - s->begin);
   suspended_until = calloc(tv_step_count, sizeof *suspended_until);
-  tv_keeps_calls = atoi(getenv("TRANSVER_PARSERS_ONLY"));
+  tv_keeps_calls = mode != CampaignCalls;
   requested_faults = getenv("TRANSVER_FAULTS");
   pause_hang_detector(1);
+  avoid_fatal_inputs();
+  find_changed_blocks();
   install_handlers();
+  save_environment();
+  if (getenv("TRANSVER_PROBES")) {
+    search_command_line(tv_step_named(getenv("TRANSVER_PROGRAM")), getenv("TRANSVER_PROBES"));
+    _exit(EXIT_SUCCESS);
+  }
 }
 
 /* Returns true if SEQUENCE only constructs the arguments of a parser and calls it. */
@@ -297,6 +372,29 @@ static int only_parses(const struct tv_sequence *sequence) {
       return i + 1 == sequence->count &&
              i <= (sequence->calls[i].step->needs[0] ? TV_MAX_OBJECT_ARGUMENTS : 0);
   return 0;
+}
+
+static int fits_mode(const struct tv_sequence *sequence) {
+  const int entry = mode == CampaignPrograms      ? TV_PROGRAM
+                    : mode == CampaignFuzzTargets ? TV_FUZZ_TARGET
+                                                  : 0;
+  for (unsigned i = 0; i < sequence->count; i++)
+    if ((sequence->calls[i].step->flags & TV_ENTRY) != entry)
+      return 0;
+  return mode == CampaignCalls || only_parses(sequence);
+}
+
+/* The driver lets the processes take turns. */
+static void wait_for_turn(void) {
+  for (const unsigned before = ticks; worker->IsPaused; ticks = before)
+    pause();
+}
+
+static uint64_t hash_input(const uint8_t *data, size_t size) {
+  uint64_t hash = size;
+  for (const uint8_t *end = data + size; data < end;)
+    hash = mix(hash, tv_read_number(&data, end, 8));
+  return hash;
 }
 
 /* libFuzzer rewards higher execution counts, which any long sequence achieves. */
@@ -309,13 +407,17 @@ static int is_long(const struct tv_sequence *sequence) {
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
   static struct tv_sequence sequence;
-  if (!campaign)
+  if (!block_count)
     initialize();
+  wait_for_turn();
   const uintptr_t lowest_stack = __sancov_lowest_stack;
   tv_decode(data, size, &sequence);
   tv_has_run = 1;
-  if (tv_keeps_calls && !only_parses(&sequence))
+  const uint64_t hash = hash_input(data, size);
+  if (!fits_mode(&sequence) || is_claimed(hash))
     return 0;
+  worker->Input = hash;
+  worker->Executions++;
   __sync_fetch_and_add(&campaign->Progress.Executions, 1);
   chosen = 1 + tv_random(1u << tv_random(5));
   is_searching = 1;
@@ -326,7 +428,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     enqueue_sweep(data, size);
   account_for_time();
   int is_rejected =
-      outcome.is_abandoned || outcome.is_huge || (is_long(&sequence) && !has_new_block);
+      (outcome.is_abandoned && !(outcome.has_exited && mode >= CampaignFuzzTargets)) ||
+      outcome.is_huge || (is_long(&sequence) && !has_new_block);
+  if (!is_rejected)
+    update_favored(data, size);
   if (outcome.count) {
     const struct outcome first = outcome;
     for (const struct fault *fault = first.faults; fault < first.faults + first.count; fault++)
@@ -341,5 +446,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     memset(__start___sancov_cntrs, 0, __stop___sancov_cntrs - __start___sancov_cntrs);
     __sancov_lowest_stack = lowest_stack;
   }
+  worker->Input = 0;
   return 0;
 }

@@ -52,10 +52,12 @@ static int vary_field(struct tv_call *call, unsigned position, size_t *index) {
 
 static int vary_call(struct tv_call *call, size_t *index) {
   static const uint8_t repetitions[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 14, 15, 16, 31, 32, 64};
+  if (call->step->flags & TV_ENTRY)
+    return vary_field(call, 0, index);
   for (unsigned i = 0; call->step->fields[i]; i++)
     if (vary_field(call, i, index))
       return 1;
-  if (tv_allocations_fail && selects(index, SWEPT_ALLOCATIONS))
+  if (tv_may_fail(call->step) && selects(index, SWEPT_ALLOCATIONS))
     return call->failing_allocation = 1 + *index;
   if (!tv_is_repeatable(call->step) || !selects(index, sizeof repetitions))
     return 0;
@@ -63,10 +65,11 @@ static int vary_call(struct tv_call *call, size_t *index) {
   return call->stride = 1;
 }
 
-/* In a third of the calls, replaces SEQUENCE by a pending variant and returns true. */
+/* In some of the calls, replaces SEQUENCE by a pending variant and returns true. */
 static int next_variant(struct tv_sequence *sequence) {
   static struct tv_sequence variant;
-  if (!sweep_count || tv_random(3))
+  direct_at_change(sequence);
+  if (!sweep_count || tv_random(mode >= CampaignFuzzTargets ? 8 : 3))
     return 0;
   struct tv_field *input = &sweep_queue[tv_random(sweep_count)];
   size_t index = input->number++;

@@ -1,0 +1,85 @@
+//===- ProjectTest.cpp - Tests of reading projects and their changes ------===//
+
+#include "driver/execution/Samples.h"
+#include "driver/fuzzing/WorkerSchedule.h"
+#include "driver/project/Change.h"
+#include "driver/project/SourceScan.h"
+#include "driver/support/CompileCache.h"
+#include "gtest/gtest.h"
+
+namespace transver {
+namespace {
+
+using Words = std::vector<std::string>;
+
+TEST(CompileCache, ReadsEscapedPrerequisites) {
+  EXPECT_EQ(parseDependencyFile("output: a.c b\\ c.h \\\n  d$$\\#.h\ne.h:\n"),
+            (Words{"a.c", "b c.h", "d$#.h"}));
+}
+
+TEST(CompileCache, FindsHeadersInConditionsAndMacros) {
+  const auto Names = headerNamesIn(
+      "#if A < 1 && \\\n __has_include(<a/b>)\n#define C \"c.h\"\nf(\"d.h\");");
+  EXPECT_TRUE(llvm::is_contained(Names, "a/b"));
+  EXPECT_TRUE(llvm::is_contained(Names, "c.h"));
+  EXPECT_FALSE(llvm::is_contained(Names, "d.h"));
+}
+
+TEST(SourceScan, TellsDefinitionsFromUses) {
+  EXPECT_TRUE(mayDefine("int\nmain (void)\n{", "main"));
+  EXPECT_TRUE(mayDefine("main(n) int n; {", "main"));
+  EXPECT_FALSE(
+      mayDefine("int main(void); void domain(void) { main(); }", "main"));
+}
+
+TEST(SourceScan, FindsTheBranchThatAsserts) {
+  EXPECT_EQ(assertionSwitches("#ifndef X_DEBUG\n#define ok(c)\n#else\n#define "
+                              "ok(c) \\\n assert(c)\n#endif\n"),
+            Words{"X_DEBUG"});
+  EXPECT_EQ(assertionSwitches("#ifdef X_DEBUG\n#define ok(c)\n#else\n#define "
+                              "ok(c) assert(c)\n#endif\n"),
+            Words{});
+  EXPECT_EQ(assertionSwitches("#if defined(WIN32)\n#define ok(c) assert(c)\n"),
+            Words{});
+}
+
+TEST(Samples, DecodesOnlyUuencodedFiles) {
+  EXPECT_EQ(uudecode("begin 644 a\n#0V%T\n`\nend\n"), "Cat");
+  EXPECT_EQ(uudecode("begin x := 1 end"), "begin x := 1 end");
+}
+
+TEST(Change, AnAddedLineIsNoFileName) {
+  const auto Files = parseDiff(
+      "diff --git a a\n+++ a\n@@ -1 +1 @@\n+++ i;\n@@ -8,2 +7,0 @@\n");
+  ASSERT_EQ(Files.size(), 1u);
+  EXPECT_EQ(Files.at("a").at(1).First, 7u);
+  EXPECT_EQ(Files.at("a").at(1).Last, 8u);
+}
+
+TEST(Change, RelocatesOnlyPaths) {
+  const Compilation Moved =
+      relocate({{"a.c"}, {"-Ib", "-iquote", "c", "-Dd/e"}, "", ""},
+               [](llvm::StringRef Path) { return "/" + Path.str(); });
+  EXPECT_EQ(Moved.Files, Words{"/a.c"});
+  EXPECT_EQ(Moved.ClangFlags, (Words{"-I/b", "-iquote", "/c", "-Dd/e"}));
+}
+
+TEST(WorkerSchedule, FavorsTheChangeButStarvesNobody) {
+  api::Harness H;
+  H.addEntryPoint(api::EntryKind::FuzzTarget, "a");
+  H.addEntryPoint(api::EntryKind::Program, "b");
+  WorkerSchedule Schedule(H, /*Jobs=*/1);
+  CampaignProgress Progress = {};
+  Progress.Workers[1].Proximity = CampaignChangedLine;
+  unsigned Turns = 0;
+  for (unsigned I = 0; I < 1000; ++I) {
+    Schedule.advance(Progress, 0.1);
+    ASSERT_NE(Schedule.isRunning(0), Schedule.isRunning(1));
+    Turns += Schedule.isRunning(1);
+  }
+  EXPECT_GT(Turns, 800u);
+  EXPECT_LT(Turns, 980u);
+}
+
+} // namespace
+} // namespace transver

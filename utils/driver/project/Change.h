@@ -1,0 +1,80 @@
+//===- Change.h - What a pull request or a commit changes -------*- C++ -*-===//
+//
+// A change is the difference between a base commit and either the work tree or
+// git's index. A version that is not in the work tree becomes a snapshot: its
+// sources are copied to a temporary directory, and everything else (generated
+// headers, the build, submodules) is linked there.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_PROJECT_CHANGE_H
+#define TRANSVER_DRIVER_PROJECT_CHANGE_H
+
+#include "driver/support/Request.h"
+#include "llvm/ADT/STLExtras.h"
+#include <map>
+#include <set>
+
+namespace transver {
+
+/// An inclusive range of lines.
+struct Lines {
+  unsigned First = 0, Last = 0;
+  bool meets(const Lines &Other) const {
+    return First <= Other.Last && Other.First <= Last;
+  }
+};
+
+/// Returns the new lines of each file in the output of `git diff --unified=0
+/// --no-prefix`. A deletion counts for the two lines around it.
+std::map<std::string, std::vector<Lines>> parseDiff(llvm::StringRef Diff);
+
+/// Applies \p Move to the file of \p Source and to the paths of its headers.
+Compilation relocate(Compilation Source,
+                     llvm::function_ref<std::string(llvm::StringRef)> Move);
+
+class Change {
+public:
+  /// Compares the work tree that contains \p Dir with \p Commit. If that is empty,
+  /// compares the index with HEAD. Returns false after reporting an error.
+  bool read(llvm::StringRef Dir, llvm::StringRef Commit);
+
+  /// Returns true if one of \p Files is changed or new.
+  bool touches(llvm::ArrayRef<std::string> Files) const;
+  /// Returns the changed lines of \p File.
+  llvm::ArrayRef<Lines> linesOf(llvm::StringRef File) const;
+
+  /// Returns \p Source as it was in the base commit, or nothing if its file is new.
+  /// Not thread-safe, since the first call makes the snapshot.
+  std::optional<Compilation> inBase(const Compilation &Source);
+  /// Replaces the paths of the new version in \p Text by those in \p Dir.
+  std::string movePaths(llvm::StringRef Text, llvm::StringRef Dir) const;
+  std::string baseDir() const { return Temporary.file("base"); }
+
+  std::string Base;   ///< The name of the commit.
+  std::string Root;   ///< The work tree.
+  std::string NewDir; ///< Root, or a snapshot of the index if that differs.
+  std::set<std::string> Sources; ///< Those in the index, relative to Root.
+  std::map<std::string, std::vector<Lines>> Changed; ///< By canonical path.
+  std::vector<std::string>
+      Deleted; ///< C files, by the path that they would have.
+
+private:
+  bool git(std::vector<std::string> Arguments,
+           llvm::ArrayRef<std::string> Environment = {});
+  /// Runs git, and returns the source files among the paths that it prints.
+  std::set<std::string>
+  listSources(std::vector<std::string> Arguments,
+              llvm::ArrayRef<std::string> Environment = {});
+  bool makeSnapshot(const std::string &Dir,
+                    llvm::ArrayRef<std::string> Environment);
+  void linkRest(const std::string &Snapshot, const std::string &Subdir) const;
+
+  TemporaryDirectory Temporary;
+  std::string Output; ///< Of the latest git command.
+  std::optional<bool> HasBase;
+};
+
+} // namespace transver
+
+#endif

@@ -1,0 +1,443 @@
+//===- Project.cpp - The units of a project and their roles ---------------===//
+
+#include "driver/project/Project.h"
+#include "driver/execution/Samples.h"
+#include "driver/project/BuildSystem.h"
+#include "driver/project/SourceScan.h"
+#include "driver/support/Clang.h"
+#include "driver/support/CompileCache.h"
+#include "driver/support/Paths.h"
+#include "driver/support/StringUtils.h"
+#include "driver/support/Target.h"
+#include "driver/support/Toolchain.h"
+#include "harness/api/Names.h"
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/StringSet.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
+#include <set>
+
+using namespace llvm;
+
+namespace transver {
+
+namespace {
+
+bool isVendoredPath(StringRef Path) {
+  return any_of(split(sys::path::parent_path(Path), '/'), [](StringRef Name) {
+    return api::matches(Name.lower(),
+                        "third*party 3rd*party vendor vendored deps _deps "
+                        "extern external externals subprojects");
+  });
+}
+
+class ProjectPlanner {
+public:
+  ProjectPlanner(const CheckRequest &Request, ArrayRef<CompileCommand> Commands,
+                 const BuildSystem &Build, Project &P)
+      : Request(Request), Commands(Commands), Build(Build), P(P) {}
+
+  /// Fills in the units. Returns false after reporting an error.
+  bool run() {
+    const std::string RulesFile =
+        projectFileOf({{P.Root + "/file"}, {}, "", ""});
+    RulesDir = sys::path::parent_path(RulesFile).str();
+    if (!(Rules = readProjectFile(RulesFile)))
+      return false;
+    MapVector<StringRef, std::vector<Use>> UsesOfFile;
+    for (const CompileCommand &C : Commands)
+      for (BuildTarget &Target : Build.targetsOf(C))
+        UsesOfFile[C.File].push_back({&C, std::move(Target)});
+    for (const auto &Entry : UsesOfFile)
+      noteTestTargets(Entry.second);
+    for (const auto &Entry : UsesOfFile)
+      if (!addFile(Entry.second))
+        return false;
+    P.Duplicates = Commands.size() - UsesOfFile.size();
+    if (!has(UnitRole::Library))
+      addHeaderOnlyLibraries();
+    if (P.checkedSources().empty())
+      promoteTests();
+    addUnbuiltFuzzTargets();
+    P.HasPublicInterface =
+        !has(UnitRole::Program) || HasSharedLibrary || !Build.InstallsFiles ||
+        Build.InstallsHeaders ||
+        is_contained(make_second_range(Rules->Roles), UnitRole::Library);
+    return true;
+  }
+
+private:
+  struct Use {
+    const CompileCommand *Command;
+    BuildTarget Target;
+  };
+
+  bool has(UnitRole Role) const {
+    return any_of(P.Units,
+                  [&](const ProjectUnit &U) { return U.Role == Role; });
+  }
+
+  /// Returns the part of the path of \p File that the project has chosen.
+  std::string nameOf(StringRef File) const {
+    const std::string Path = relativeTo(P.Root, realPath(File));
+    return sys::path::is_absolute(Path) ? sys::path::filename(Path).str()
+                                        : Path;
+  }
+
+  std::optional<UnitRole> ruleFor(StringRef File, StringRef Target) const {
+    for (const auto &[Patterns, Role] : reverse(Rules->Roles))
+      if (api::matches(relativeTo(RulesDir, realPath(File)), Patterns) ||
+          (!Target.empty() && api::matches(Target, Patterns)))
+        return Role;
+    return std::nullopt;
+  }
+
+  /// Finds the programs whose main() is a test, and the libraries that repeat a
+  /// program for its unit tests.
+  void noteTestTargets(ArrayRef<Use> Uses) {
+    const std::string &File = Uses[0].Command->File;
+    const auto IsProgram = [](const Use &U) {
+      return U.Target.Kind == BuildTarget::Executable;
+    };
+    if (none_of(Uses, IsProgram) || !mayDefine(readTrustedFile(File), "main"))
+      return;
+    const bool IsTest = isTestName(nameOf(File)),
+               IsInProgram = any_of(Uses, [&](const Use &U) {
+                 return IsProgram(U) && !isTestName(U.Target.Name);
+               });
+    for (const Use &U : Uses)
+      if (IsProgram(U)
+              ? IsTest
+              : IsInProgram && U.Target.Kind == BuildTarget::StaticLibrary)
+        TestTargets.insert(U.Target.Name);
+  }
+
+  bool isForTests(const BuildTarget &Target) const {
+    return !Target.IsDefault || TestTargets.count(Target.Name) ||
+           (Target.Kind == BuildTarget::Executable && isTestName(Target.Name));
+  }
+
+  UnitRole guessRole(const Compilation &Source,
+                     const BuildTarget &Target) const {
+    const std::string Name = nameOf(Source.Files[0]);
+    if (isVendoredPath(Name))
+      return Target.Kind == BuildTarget::Executable || isTestName(Name)
+                 ? UnitRole::Ignored
+                 : UnitRole::Vendored;
+    // A library may well have a file called `sample.c`.
+    if (Target.Kind < BuildTarget::Executable)
+      return isTestName(sys::path::parent_path(Name)) || isForTests(Target)
+                 ? UnitRole::Test
+                 : UnitRole::Library;
+    const std::string Text = readTrustedFile(Source.Files[0]);
+    if (mayDefine(Text, FuzzEntryPoint))
+      return UnitRole::FuzzTarget;
+    if (Target.Kind == BuildTarget::Executable && !isForTests(Target) &&
+        !isTestName(sys::path::parent_path(Name)))
+      return UnitRole::Program;
+    if (isTestName(Name) || !Target.IsDefault)
+      return UnitRole::Test;
+    // Small projects compile the library into each test.
+    if (!mayDefine(Text, "main") ||
+        (!isCXXFile(Name) &&
+         definesMain(Source, Request.deadline(CheckRequest::LibrarySeconds)) ==
+             false))
+      return UnitRole::Library;
+    return isForTests(Target) ? UnitRole::Test : UnitRole::Program;
+  }
+
+  std::optional<Compilation> translate(CompileCommand C) const {
+    if (isCXXFile(C.File))
+      C.Flags =
+          selectFlags(C.Flags, "-D* -U* -I* -i* -std=* -fno-rtti "
+                               "-fno-exceptions -f*signed-char -fshort-*");
+    else if (!translateForClang(clangPath(Request.Clang), C))
+      return std::nullopt;
+    append_range(C.Flags, Request.ClangFlags);
+    return Compilation{{C.File}, C.Flags, Request.Clang, databaseOf(Request)};
+  }
+
+  bool addFile(ArrayRef<Use> Uses) {
+    const std::string &File = Uses[0].Command->File;
+    std::multimap<std::pair<bool, int>, const Use *> ByRank;
+    for (const Use &U : Uses)
+      ByRank.insert({{isForTests(U.Target), U.Target.Kind}, &U});
+    std::optional<ProjectUnit> First;
+    for (const auto &[Rank, U] : ByRank) {
+      const std::optional<UnitRole> Rule = ruleFor(File, U->Target.Name);
+      if (Rule == UnitRole::Ignored || (First && Rank.first))
+        continue;
+      const std::optional<Compilation> Source = translate(*U->Command);
+      if (!Source)
+        return false;
+      if (First && targetOfFlags(Source->ClangFlags) !=
+                       targetOfFlags(First->Source.ClangFlags))
+        return reportFailure(
+            "'" + Source->Database + "' compiles '" + File +
+            "' for several targets; use a database for one of them");
+      if (First && (First->Role != UnitRole::Program ||
+                    U->Target.Kind != BuildTarget::Executable ||
+                    U->Target.Name == First->Target))
+        continue;
+      ProjectUnit Unit = {*Source, Rule ? *Rule : guessRole(*Source, U->Target),
+                          Rank.first ? "" : U->Target.Name};
+      if (Unit.Role == UnitRole::FuzzTarget ||
+          (Unit.Role == UnitRole::Program && Unit.Target.empty()))
+        Unit.Target = uniqueName(File);
+      HasSharedLibrary |= Unit.Role == UnitRole::Library &&
+                          U->Target.Kind == BuildTarget::SharedLibrary;
+      First = P.Units.emplace_back(std::move(Unit));
+    }
+    if (!First)
+      P.Units.push_back({{{File}, {}, "", ""}, UnitRole::Ignored});
+    return true;
+  }
+
+  /// Names a program after its file, or after the directory of `main.c`.
+  std::string uniqueName(StringRef File) const {
+    std::string Name = sys::path::stem(File).str();
+    if (Name == "main")
+      Name = sys::path::filename(projectRoot(File.str())).str();
+    while (
+        any_of(P.Units, [&](const ProjectUnit &U) { return U.Target == Name; }))
+      Name += '_';
+    return Name;
+  }
+
+  /// Adds the headers whose implementation only a test or an example compiles.
+  void addHeaderOnlyLibraries() {
+    for (const std::string &Header : filesBelow(P.Root)) {
+      const std::string Name = nameOf(Header);
+      if (sys::path::extension(Name) != ".h" || isTestName(Name) ||
+          isVendoredPath(Name) || ruleFor(Header, ""))
+        continue;
+      const std::string Macro = implementationMacro(readTrustedFile(Header));
+      const auto User = find_if(P.Units, [&](const ProjectUnit &U) {
+        return !Macro.empty() && U.Role == UnitRole::Test &&
+               !isCXXFile(U.file()) &&
+               StringRef(readTrustedFile(U.file()) +
+                         join(U.Source.ClangFlags, " "))
+                   .contains(Macro);
+      });
+      if (User == P.Units.end())
+        continue;
+      Compilation Source = forOneFile(User->Source, Header);
+      enableImplementation(Source);
+      P.Units.push_back({std::move(Source)});
+    }
+  }
+
+  /// If the build has nothing but tests, then they are what the user means.
+  void promoteTests() {
+    for (ProjectUnit &U : P.Units)
+      if (U.Role == UnitRole::Test && !ruleFor(U.file(), U.Target))
+        U.Role = UnitRole::Library;
+  }
+
+  void addUnbuiltFuzzTargets() {
+    std::vector<std::string> Flags = P.clientFlags();
+    std::set<std::string> Dirs = {P.Root}, Known;
+    for (const ProjectUnit &U : P.Units) {
+      if (U.Role != UnitRole::Test)
+        Known.insert(realPath(U.file()));
+      if (U.Role == UnitRole::Library)
+        Dirs.insert(sys::path::parent_path(U.file()).str());
+    }
+    for (const std::string &Dir : Dirs)
+      Flags.push_back("-I" + Dir);
+    for (const std::string &File : filesBelow(P.Root)) {
+      const std::string Name = relativeTo(P.Root, File);
+      if (!StringRef(Name).contains_insensitive("fuzz") ||
+          isVendoredPath(Name) ||
+          (sys::path::extension(Name) != ".c" && !isCXXFile(Name)) ||
+          Known.count(File) || ruleFor(File, sys::path::stem(File)))
+        continue;
+      const std::string Text = readTrustedFile(File);
+      ProjectUnit Unit = {{{File}, Flags, Request.Clang, ""},
+                          UnitRole::FuzzHelper};
+      if (mayDefine(Text, FuzzEntryPoint))
+        Unit = {Unit.Source, UnitRole::FuzzTarget, uniqueName(File)};
+      else if (mayDefine(Text, "main"))
+        continue;
+      for (const std::string &Macro : requiredMacros(Text))
+        Unit.Source.ClangFlags.insert(Unit.Source.ClangFlags.begin(),
+                                      "-D" + Macro);
+      P.Units.push_back(std::move(Unit));
+    }
+  }
+
+  const CheckRequest &Request;
+  const ArrayRef<CompileCommand> Commands;
+  const BuildSystem &Build;
+  Project &P;
+  std::optional<ProjectRules> Rules;
+  std::string RulesDir;
+  StringSet<> TestTargets;
+  bool HasSharedLibrary = false;
+};
+
+} // namespace
+
+bool ProjectUnit::isChecked() const {
+  return (Role == UnitRole::Library || Role == UnitRole::Program) &&
+         !isCXXFile(file());
+}
+
+std::vector<Compilation> Project::checkedSources() const {
+  std::vector<Compilation> Sources;
+  StringSet<> Seen;
+  for (const ProjectUnit &U : Units)
+    if ((U.isChecked() || !IsWholeBuild) && Seen.insert(U.file()).second)
+      Sources.push_back(U.Source);
+  return Sources;
+}
+
+Compilation Project::sourceLike(const std::string &File) const {
+  Compilation Nearest;
+  auto Longest = File.begin();
+  for (const Compilation &Source : checkedSources()) {
+    const std::string Other = realPath(Source.Files[0]);
+    if (const auto End =
+            std::mismatch(File.begin(), File.end(), Other.begin(), Other.end())
+                .first;
+        End >= Longest) {
+      Longest = End;
+      Nearest = Source;
+    }
+  }
+  return forOneFile(Nearest, File);
+}
+
+std::vector<std::string> Project::clientFlags() const {
+  std::vector<std::string> Flags;
+  for (const ProjectUnit &U : Units)
+    if (U.Role == UnitRole::Library)
+      addPreprocessorFlags(U.Source.ClangFlags, Flags);
+  return selectFlags(Flags, "-D*_IMPL* -DNDEBUG*", /*Matching=*/false);
+}
+
+std::optional<Project> loadProject(const CheckRequest &Request) {
+  std::vector<std::string> Files = Request.Files;
+  if (!filesOfBuild(Request, Files))
+    return std::nullopt;
+  assert(!Files.empty() && "no input");
+  Project P;
+  P.Root = projectRoot(Files);
+  P.IsWholeBuild = namesWholeBuild(Request);
+  P.LinkFlags = linkerFlags(Request.ClangFlags);
+  if (const std::string Database = databaseOf(Request); !Database.empty()) {
+    const std::vector<CompileCommand> &Commands =
+        *readCompileCommands(Database);
+    const std::string Dir = sys::path::parent_path(realPath(Database)).str();
+    const BuildSystem Build(Dir, Commands);
+    if (sys::fs::is_directory(Build.SourceDir))
+      P.Root = realPath(Build.SourceDir);
+    else if (sys::path::parent_path(P.Root) == Dir)
+      P.Root = Dir;
+    append_range(P.LinkFlags, Build.LinkFlags);
+    P.InstalledHeaders = Build.InstalledHeaders;
+    if (P.IsWholeBuild)
+      return ProjectPlanner(Request, Commands, Build, P).run()
+                 ? std::optional(P)
+                 : std::nullopt;
+  }
+  std::vector<Compilation> Sources;
+  if (!argumentsOfUnits(Request, Files, Sources))
+    return std::nullopt;
+  for (Compilation &Source : Sources)
+    P.Units.push_back({std::move(Source)});
+  return P;
+}
+
+void printPlan(const Project &P, raw_ostream &OS) {
+  const auto Count = [&](auto Holds) {
+    StringSet<> Files;
+    for (const ProjectUnit &U : make_filter_range(P.Units, Holds))
+      Files.insert(U.file());
+    return Files.size();
+  };
+  const auto Is = [](UnitRole Role) {
+    return [Role](const ProjectUnit &U) { return U.Role == Role; };
+  };
+  for (const auto &[Role, Label] :
+       {std::pair(UnitRole::Library,
+                  P.HasPublicInterface ? "libraries" : "internal libraries"),
+        {UnitRole::Program, "programs"},
+        {UnitRole::FuzzTarget, "fuzz targets"}}) {
+    std::vector<std::string> Names;
+    for (const ProjectUnit &U : P.Units)
+      if (U.Role == Role && !U.Target.empty() && !is_contained(Names, U.Target))
+        Names.push_back(U.Target);
+    if (const size_t Files = Count(Is(Role)))
+      OS << Label << ": " << abbreviateList(Names)
+         << (Names.empty() ? "" : ", in ") << countOf(Files, "file") << '\n';
+  }
+  const std::pair<size_t, StringRef> Rest[] = {
+      {Count(Is(UnitRole::Test)), "test or example file"},
+      {Count(Is(UnitRole::Vendored)), "vendored file"},
+      {Count([](const ProjectUnit &U) {
+         return U.Role <= UnitRole::Program && !U.isChecked();
+       }),
+       "C++ file"},
+      {Count(Is(UnitRole::Ignored)), "ignored file"},
+      {P.Duplicates, "repeated compilation"}};
+  std::vector<std::string> Parts;
+  for (const auto &[Number, Noun] : Rest)
+    if (Number)
+      Parts.push_back(countOf(Number, Noun));
+  if (!Parts.empty())
+    OS << "not checked: " << join(Parts, ", ") << '\n';
+}
+
+bool argumentsOfUnits(const Compilation &Source, ArrayRef<std::string> Files,
+                      std::vector<Compilation> &Each) {
+  for (const std::string &File : Files) {
+    if (any_of(Each, [&](const Compilation &A) { return A.Files[0] == File; }))
+      continue;
+    if (File == "-")
+      return reportFailure(
+          "checking functions reads each file several times, so it "
+          "cannot be standard input");
+    Compilation &Own = Each.emplace_back(forOneFile(Source, File));
+    if (!useCompileCommands(Own) || !checkInputFiles(Own))
+      return false;
+  }
+  return true;
+}
+
+UnitIndex indexUnit(const Compilation &Source, Clock::time_point Deadline) {
+  TemporaryDirectory Dir;
+  std::vector<std::string> Options = {"dump-cfa=functions"};
+  if (!Dir.createOrReport() || !addProjectOptions(Source, Options))
+    return {};
+  UnitIndex Index = {
+      analyzeCached(Source, Options, Dir.file("index"), Deadline)};
+  if (Index.Succeeded)
+    std::tie(Index.Functions, Index.Interface) =
+        StringRef(readTrustedFile(Dir.file("index"))).split('\n');
+  return Index;
+}
+
+std::optional<bool> definesMain(const Compilation &Source,
+                                Clock::time_point Deadline) {
+  TemporaryDirectory Dir;
+  if (Dir.create() ||
+      !analyzeCached(Source, {"dump-cfa=main"}, Dir.file("main"), Deadline)
+           .Succeeded)
+    return std::nullopt;
+  return readRegularFile(Dir.file("main")) != "no\n";
+}
+
+void enableImplementation(Compilation &Source) {
+  for (const std::string &File : Source.Files) {
+    if (sys::path::extension(File) != ".h")
+      continue;
+    Source.ClangFlags.push_back("-xc");
+    if (const std::string Macro =
+            implementationMacro(readRegularFile(realPath(File)));
+        !Macro.empty())
+      Source.ClangFlags.push_back("-D" + Macro);
+  }
+}
+
+} // namespace transver

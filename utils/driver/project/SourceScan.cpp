@@ -1,0 +1,117 @@
+//===- SourceScan.cpp - Quick looks at source text ------------------------===//
+
+#include "driver/project/SourceScan.h"
+#include "harness/api/Names.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace transver {
+
+namespace {
+
+bool isIdentifierChar(char C) { return isAlnum(C) || C == '_'; }
+
+struct Directive {
+  StringRef Name, Operands;
+
+  /// Returns X if this tests only that X is defined or, with \p IsNegated, that
+  /// it is not.
+  StringRef testedMacro(bool IsNegated = false) const {
+    if (Name == (IsNegated ? "ifndef" : "ifdef"))
+      return Operands.take_while(isIdentifierChar);
+    StringRef Rest = Operands;
+    if (Name != "if" || Rest.contains("&&") ||
+        Rest.consume_front("!") != IsNegated)
+      return "";
+    Rest = Rest.ltrim();
+    Rest.consume_front("defined");
+    return Rest.ltrim("( \t").take_while(isIdentifierChar);
+  }
+};
+
+std::vector<Directive> directivesIn(StringRef Source) {
+  std::vector<Directive> All;
+  while (!Source.empty()) {
+    size_t End = Source.find('\n');
+    while (End != StringRef::npos &&
+           Source.take_front(End).rtrim('\r').take_back() == "\\")
+      End = Source.find('\n', End + 1);
+    if (StringRef Line = Source.take_front(End).ltrim();
+        Line.consume_front("#")) {
+      const StringRef Name = Line.ltrim().take_while(isIdentifierChar);
+      All.push_back({Name, Line.ltrim().drop_front(Name.size()).trim()});
+    }
+    Source = Source.substr(End).substr(1);
+  }
+  return All;
+}
+
+} // namespace
+
+bool mayDefine(StringRef Source, StringRef Function) {
+  for (size_t At = 0; (At = Source.find(Function, At)) != StringRef::npos;
+       ++At) {
+    StringRef Rest = Source.substr(At + Function.size()).ltrim();
+    if ((At && isIdentifierChar(Source[At - 1])) || !Rest.consume_front("("))
+      continue;
+    // Declarations follow the parameters of a K&R definition.
+    if (Rest.substr(Rest.find_first_of(";{")).take_front() == "{" ||
+        Rest.split(')').second.ltrim().take_front(4) == "int ")
+      return true;
+  }
+  return false;
+}
+
+std::string implementationMacro(StringRef Header) {
+  for (Directive D : directivesIn(Header)) {
+    D.Operands = D.Operands.split("&&").first;
+    if (api::matches(D.testedMacro(), "*_IMPL *_IMPLEMENTATION"))
+      return D.testedMacro().str();
+  }
+  return "";
+}
+
+std::vector<std::string> requiredMacros(StringRef Source) {
+  std::vector<std::string> Macros;
+  StringRef Missing;
+  for (const Directive &D : directivesIn(Source)) {
+    if (D.Name == "error" && !Missing.empty())
+      Macros.push_back(Missing.str());
+    Missing = D.testedMacro(/*IsNegated=*/true);
+  }
+  return Macros;
+}
+
+std::vector<std::string> assertionSwitches(StringRef Source) {
+  std::vector<std::string> Macros;
+  // For each open conditional, the macros that enable this branch and the next.
+  std::vector<std::pair<StringRef, StringRef>> Open;
+  for (const Directive &D : directivesIn(Source)) {
+    if (api::matches(D.Name, "if*"))
+      Open.emplace_back(D.testedMacro(), D.testedMacro(/*IsNegated=*/true));
+    if (Open.empty())
+      continue;
+    if (api::matches(D.Name, "el*"))
+      Open.back() = {Open.back().second, ""};
+    if (D.Name == "endif")
+      Open.pop_back();
+    const auto [Name, Rest] = D.Operands.split('(');
+    const StringRef Body = Rest.split(')').second;
+    if (D.Name != "define" || !all_of(Name, isIdentifierChar) ||
+        api::mentions(D.Operands, "static") ||
+        !(api::mentions(Body, "assert") ||
+          (Name.contains_insensitive("assert") &&
+           api::mentions(Body, "if abort"))))
+      continue;
+    for (const StringRef Macro : make_first_range(Open))
+      if (api::mentions(Macro, "*debug* *assert* *check*") &&
+          !api::mentions(Macro, "ndebug no* disable* omit have has") &&
+          Macro[0] != '_' && Macro == Macro.upper() && Macro != Name &&
+          !Body.contains(Macro) && !is_contained(Macros, Macro))
+        Macros.push_back(Macro.str());
+  }
+  return Macros;
+}
+
+} // namespace transver

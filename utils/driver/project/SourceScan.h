@@ -1,0 +1,37 @@
+//===- SourceScan.h - Quick looks at source text ----------------*- C++ -*-===//
+//
+// These functions read code that the build does not compile, or that would take
+// too long to parse. They do not preprocess, so their results are guesses that a
+// compiler must confirm.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_PROJECT_SOURCESCAN_H
+#define TRANSVER_DRIVER_PROJECT_SOURCESCAN_H
+
+#include "llvm/ADT/StringRef.h"
+#include <string>
+#include <vector>
+
+namespace transver {
+
+inline constexpr char FuzzEntryPoint[] = "LLVMFuzzerTestOneInput";
+
+/// Returns true if \p Source seems to define \p Function.
+bool mayDefine(llvm::StringRef Source, llvm::StringRef Function);
+
+/// Returns the macro that enables the code of a header-only library, or nothing.
+std::string implementationMacro(llvm::StringRef Header);
+
+/// Returns the macros without which \p Source stops at an `#error`.
+std::vector<std::string> requiredMacros(llvm::StringRef Source);
+
+/// Returns the macros that switch on assertions, such as `CHECKED` in
+///
+///   #ifdef CHECKED
+///   #define require(c) assert(c)
+std::vector<std::string> assertionSwitches(llvm::StringRef Source);
+
+} // namespace transver
+
+#endif
