@@ -4,6 +4,7 @@
 #include "driver/execution/HangDetector.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/Sanitizers.h"
+#include "driver/project/SourceScan.h"
 #include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Files.h"
@@ -448,8 +449,12 @@ std::vector<std::string> FuzzBuild::objectsOf(const std::string &Entry,
       Objects.push_back(objectOf(I));
   }
   for (size_t I = 0; Code.BaseOf && I < Code.BaseOf->Deleted.size(); ++I)
-    AddOld(L.sourceLike(Code.BaseOf->Deleted[I]),
-           Dir.file("deleted" + utostr(I) + ".o"));
+    // The main() of a deleted test would replace that of the reproducer.
+    if (const auto Old =
+            Code.BaseOf->inBase(L.sourceLike(Code.BaseOf->Deleted[I]));
+        Old && !mayDefine(readTrustedFile(Old->Files[0]), "main"))
+      AddOld(L.sourceLike(Code.BaseOf->Deleted[I]),
+             Dir.file("deleted" + utostr(I) + ".o"));
   inParallel(Missing.size(), Jobs, [&](size_t I) {
     compileUnit(Missing[I].first, Missing[I].second);
   });

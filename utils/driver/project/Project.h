@@ -66,7 +66,7 @@ bool argumentsOfUnits(const Compilation &Source,
                       llvm::ArrayRef<std::string> Files,
                       std::vector<Compilation> &Each);
 
-/// What one parse of a unit yields. Both texts are JSON, and empty on failure.
+/// What one parse of a unit yields. The strings are JSON, or empty on failure.
 struct UnitIndex : CompilerResult {
   std::string Functions = {}; ///< See utils/harness/FunctionIndex.h.
   std::string Interface = {}; ///< An api::Interface.

@@ -296,7 +296,7 @@ void fill(std::string &Page, StringRef Placeholder, StringRef Value) {
 }
 
 /// Assembles a page from its body, script and data.
-std::string pageOf(StringRef Body, StringRef Script, json::Value Data) {
+std::string pageOf(StringRef Body, StringRef Script, const json::Value &Data) {
   // Inside a script element, `<` could start an end tag or a comment.
   std::string Text, Safe;
   raw_string_ostream(Text) << Data;
