@@ -161,13 +161,13 @@ std::vector<std::pair<std::string, std::string>> listEngines() {
   // The precondition engine is not in allEngines(), because it checks functions
   // modularly, outside the portfolio.
   Rows.emplace_back(PreconditionEngine.str(),
-                    "precondition inference, for --entry and --functions");
+                    "precondition inference, for --entry and libraries");
   return Rows;
 }
 
 constexpr OptionSection CheckSections[] = {
     {"what to check",
-     "--property --automaton -p --entry --functions --changed-since --staged"},
+     "--property --automaton -p --entry --changed-since --staged"},
     {"limits", "--timelimit --memlimit -j --max-runs --seed"},
     {"reports", "--list --report --json --sarif --junit --write-test"},
     {"assumptions", "--malloc --models --input-size --preconditions --strict"},

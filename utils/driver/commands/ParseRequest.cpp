@@ -123,7 +123,9 @@ bool parseRequest(const CommandInfo &Command, Arguments &Args) {
     if (!Name.empty())
       R.Engines.emplace_back(Name == "needs" ? "preconditions" : Name);
   R.IsStrict = Args.has("--strict");
-  R.ChecksFunctions = Args.has("--functions");
+  // --functions is the older spelling of `--list functions`.
+  R.ChecksFunctions =
+      Args.has("--functions") || (R.Output.ListsFunctions && !R.hasEntry());
   // These options ask about each function, and not only for the bugs.
   R.Output.ListsFunctions |= R.ChecksFunctions || !R.fuzzesLibraries();
   R.IsStaged = Args.has("--staged");
