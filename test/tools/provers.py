@@ -36,7 +36,7 @@ def run_sandboxed(program, seconds, text="", arguments=(), needs="/usr"):
 
     The directory `needs` stays visible even if it is below /tmp."""
     environment = dict(os.environ, ASAN_OPTIONS=OPTIONS, MSAN_OPTIONS="symbolize=0", UBSAN_OPTIONS="symbolize=0",
-                       TSAN_OPTIONS="symbolize=0:halt_on_error=1")
+                       TSAN_OPTIONS="symbolize=0:halt_on_error=1", TRANSVER_OPTIONS="symbolizer=")
     return harness.run(["bwrap", "--ro-bind", "/", "/", "--dev", "/dev", "--proc", "/proc", "--tmpfs", "/tmp",
                         "--ro-bind", needs, needs,
                         "--ro-bind", program, "/tmp/program", "--chdir", "/tmp", "--unshare-all", "--die-with-parent",
