@@ -2,6 +2,7 @@
 
 #include "driver/check/Changed.h"
 #include "driver/check/FunctionChecker.h"
+#include "driver/execution/Samples.h"
 #include "driver/program/SourceCache.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
@@ -61,8 +62,29 @@ static bool hasChangedDeclarations(const ListedUnit &U,
   return Reviewed.touches(projectFileOf(U.Source));
 }
 
-void markAffected(MutableArrayRef<CheckedFunction> All,
+/// Returns true if a changed file may act on \p All although none of their units
+/// reads it: a table, vendored code, a generator's input, or the build itself.
+static bool hasIndirectEffects(ArrayRef<CheckedFunction> All,
+                               const Change &Reviewed) {
+  std::set<const ListedUnit *> Units;
+  std::set<const Lines *> Read;
+  for (const CheckedFunction &F : All)
+    if (Units.insert(F.Unit).second)
+      for (const std::string &File : F.Unit->Inputs)
+        Read.insert(Reviewed.linesOf(File).data());
+  return any_of(Reviewed.Changed, [&](const auto &File) {
+    const std::string Name = relativeTo(Reviewed.NewDir, File.first);
+    return !Read.count(File.second.data()) && !isTestName(Name) &&
+           (api::matches(Name, "*CMakeLists.txt") ||
+            !api::matches(Name, ".* doc/* docs/* *.md *.txt *.rst *.html *.png "
+                                "*.svg *.1 *.3 *README* *LICENSE* *COPYING* "
+                                "*NEWS* *AUTHORS* *CHANGE* *Change*"));
+  });
+}
+
+void markAffected(MutableArrayRef<CheckedFunction> All, const Project &P,
                   const Change &Reviewed) {
+  const bool AffectsAll = P.IsWholeBuild && hasIndirectEffects(All, Reviewed);
   const auto IsEdited = [&](const FunctionBody *Body) {
     const auto Parts = Reviewed.Changed.find(Body->RealFile);
     return Parts != Reviewed.Changed.end() &&
@@ -72,7 +94,7 @@ void markAffected(MutableArrayRef<CheckedFunction> All,
   DenseMap<const ListedUnit *, bool> IsWhole;
   for (CheckedFunction &F : All) {
     if (!IsWhole.count(F.Unit))
-      IsWhole[F.Unit] = hasChangedDeclarations(*F.Unit, Reviewed);
+      IsWhole[F.Unit] = AffectsAll || hasChangedDeclarations(*F.Unit, Reviewed);
     F.IsEdited = IsEdited(F.Reaches[0]);
     F.IsAffected = IsWhole[F.Unit] || any_of(F.Reaches, IsEdited);
   }
@@ -141,8 +163,8 @@ bool excuseOldViolations(const CheckRequest &Request, const Project &P,
   });
   CheckRequest Quiet = Request;
   Quiet.Output = {};
-  FunctionChecker Each(Quiet, Deadline,
-                       std::min(10.0, secondsLeft({Deadline}) / 2));
+  const double Seconds = std::min(20.0, secondsLeft({Deadline}) / 2);
+  FunctionChecker Each(Quiet, Deadline, Seconds);
   if (!Each.prove(Units, Before, Deadline))
     return false;
   // Only the engine that has found a violation is likely to find it again.
@@ -158,7 +180,9 @@ bool excuseOldViolations(const CheckRequest &Request, const Project &P,
     for (const CheckedFunction &Old : Before)
       if (Became(Old, *F)) {
         IsOld |= Old.status() == IsFalse && FaultOf(Old) == FaultOf(*F);
-        IsCompared &= !Old.isUnknownFor(UnknownReason::NotChecked);
+        IsCompared &=
+            !Old.isUnknownFor(UnknownReason::NotChecked) &&
+            (Old.status() != IsUnknown || 2 * F->worst().Seconds < Seconds);
       }
     if (!IsOld && IsCompared)
       continue;

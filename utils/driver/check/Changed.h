@@ -11,7 +11,8 @@ namespace transver {
 /// Sets IsEdited and IsAffected, and takes the unaffected functions from the
 /// provers. A change outside any function affects the units that read its file. A
 /// function counts as a caller if its source text mentions the callee's name.
-void markAffected(llvm::MutableArrayRef<CheckedFunction> All,
+/// A file that no unit reads affects everything, unless it is a test or a document.
+void markAffected(llvm::MutableArrayRef<CheckedFunction> All, const Project &P,
                   const Change &Reviewed);
 
 /// Makes a prover's violation unknown if the same function, possibly renamed, has

@@ -424,7 +424,7 @@ int checkProject(const CheckRequest &Request, const Project &P,
                ? IsError
                : reportErrorStatus("the input defines no function");
   if (Reviewed)
-    markAffected(All, *Reviewed);
+    markAffected(All, P, *Reviewed);
   const auto IsOmitted = [](const CheckedFunction &F) {
     return !F.IsAffected && F.status() != IsFalse && F.Warnings.empty();
   };

@@ -24,7 +24,7 @@ const json::Object *ListedUnit::function(StringRef Name) const {
 
 std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
   std::vector<CheckedFunction> All;
-  std::set<std::tuple<std::string, unsigned, std::string>> Seen;
+  std::map<std::tuple<std::string, unsigned, std::string>, std::string> Seen;
   for (const ListedUnit &U : Units)
     for (const json::Object *O : objectsOf(U.List, "functions")) {
       CheckedFunction F;
@@ -36,7 +36,11 @@ std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
       F.Listed = O;
       for (const json::Value &Index : *O->getArray("reaches"))
         F.Reaches.push_back(&U.Bodies[*Index.getAsInteger()]);
-      if (Seen.insert({F.Reaches[0]->RealFile, F.Line, F.Name}).second)
+      // A source file is listed again for other values of its macros.
+      const bool IsOwn = F.File == U.Source.Files[0];
+      const auto [It, IsNew] =
+          Seen.insert({{F.Reaches[0]->RealFile, F.Line, F.Name}, F.Key});
+      if (IsNew || (IsOwn && It->second != F.Key))
         All.push_back(std::move(F));
     }
   return All;

@@ -141,13 +141,14 @@ private:
       std::optional<std::string> Line = readCache(Key);
       if (!Line) {
         writeProbes(L, S.Name, Samples, Dir.file(S.Name));
-        runFuzzer({Build.fuzzer(), "-timeout=0", "-close_fd_mask=3", "-runs=0"},
-                  ProbingWorker, S.Name + ".log", Latest,
-                  {"TRANSVER_PROGRAM=" + S.Name,
-                   "TRANSVER_PROBES=" + Dir.file(S.Name)});
+        const auto Search = runFuzzer(
+            {Build.fuzzer(), "-timeout=0", "-close_fd_mask=3", "-runs=0"},
+            ProbingWorker, S.Name + ".log", Latest,
+            {"TRANSVER_PROGRAM=" + S.Name,
+             "TRANSVER_PROBES=" + Dir.file(S.Name)});
         Line = readRegularFile(Build.writable("candidates/") + Twine(I) +
                                ".arguments");
-        if (!isOver(Latest))
+        if (!isOver(Latest) && (Search.first.exitedWith(0) || !Line->empty()))
           writeCache(Key, *Line);
       }
       const std::lock_guard<std::mutex> Held(Lock);

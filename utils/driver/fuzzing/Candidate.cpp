@@ -137,6 +137,7 @@ public:
         return std::nullopt;
       readStep(*S);
     }
+    Result.ReachesChange = take("changed", 0);
     if (!take("end", 0))
       return std::nullopt;
     if (Result.Doubt.empty())
@@ -283,7 +284,8 @@ private:
 
   void readStep(const api::Step &S) {
     if (!Rest.split("step ").first.contains("call\n")) {
-      while (!Rest.empty() && !api::matches(Rest.take_front(4), "step end*"))
+      while (!Rest.empty() &&
+             !api::matches(Rest.take_front(4), "step chan end*"))
         Rest = Rest.split('\n').second;
       return;
     }

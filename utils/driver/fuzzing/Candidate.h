@@ -10,6 +10,7 @@
 //   call                          the step makes its call
 //   failed SITE N                 the N-th allocation of that call fails
 //   free HANDLE | result HANDLE
+//   changed                       the execution has reached a changed function
 //   end
 //
 // Substituting these values into the steps gives a straight-line C program that
@@ -39,6 +40,7 @@ struct FaultCandidate {
   /// The latest earlier step that derived an object from another, or changed a
   /// default. If that object is corrupt, most functions fail on it.
   std::string Derivation;
+  bool ReachesChange = false;
   bool HasData = false; ///< It passes a nonempty input.
   /// Identifies the first parameter that gets a huge or negative number, if
   /// any.

@@ -184,6 +184,8 @@ std::string FuzzBuild::objectOf(size_t Unit) const {
 CompilerResult FuzzBuild::compileUnit(const Compilation &Source,
                                       const std::string &Output) const {
   std::vector<std::string> Flags = Source.ClangFlags, Options;
+  if (isAssemblyFile(Source.Files[0]))
+    return runCompiler(withInput(Source, {"-c"}), Output, Caching::Yes);
   if (!Automata.empty() && !isCXXFile(Source.Files[0])) {
     Options = Automata;
     Options.insert(Options.end(),
@@ -220,18 +222,20 @@ bool FuzzBuild::compileUnits() {
 }
 
 void FuzzBuild::removeEntryPoint(std::string Name, const std::string &Reason) {
-  Omissions.push_back(L.Harness.findStep(Name)->Function + " (" + Reason + ")");
+  if (!L.isExample(Name))
+    Omissions.push_back(L.Harness.findStep(Name)->Function + " (" + Reason +
+                        ")");
   L.EntryUnits.erase(Name);
   erase_if(L.Harness.Steps, [Name = std::move(Name)](const api::Step &S) {
     return S.Name == Name;
   });
 }
 
-/// Gives each fuzz target the helpers that define what it needs.
+/// Gives each fuzz target and example the helpers that define what it needs.
 void FuzzBuild::addHelpers() {
   for (std::vector<size_t> &Own : make_second_range(L.EntryUnits))
     for (size_t Next = 0;
-         Next < Own.size() && L.Units[Own[0]].Role == UnitRole::FuzzTarget;
+         Next < Own.size() && L.Units[Own[0]].Role != UnitRole::Program;
          ++Next) {
       SymbolTable Needed;
       for (const size_t I : Own)
@@ -265,6 +269,9 @@ void FuzzBuild::separateEntryPoints() {
     for (const StringRef Name : Table.Defined.keys())
       ++Definitions[Name];
   for (const auto &[Entry, Table] : Tables) {
+    if (any_of(Table.Defined.keys(),
+               [&](StringRef Name) { return Tables[""].needs(Name); }))
+      L.Host = Entry;
     std::string Renamed;
     for (const StringRef Name : Table.Defined.keys())
       // Instances of C++'s templates, and the runtimes' symbols, must stay shared.
@@ -293,6 +300,42 @@ void FuzzBuild::separateEntryPoints() {
       removeEntryPoint(Entry, Compiled[Unit].Succeeded
                                   ? "objcopy fails"
                                   : firstErrorIn(Compiled[Unit].Diagnostics));
+}
+
+bool FuzzBuild::hasSource(StringRef File) const {
+  // The directory differs in the base commit.
+  const auto IsSame = [Name = sys::path::filename(File)](StringRef Path) {
+    return sys::path::filename(Path) == Name &&
+           !Path.contains("/usr/include/") && !Path.contains("/include/c++/");
+  };
+  for (size_t I = 0; I < L.Units.size(); ++I)
+    if (IsSame(L.Units[I].file()) || any_of(Compiled[I].Inputs, IsSame))
+      return true;
+  // A #line directive names the input of a generator.
+  return sys::path::extension(File) != ".c" && sys::fs::exists(File) &&
+         sys::path::is_relative(relativeTo(L.Root, realPath(File)));
+}
+
+std::string FuzzBuild::findAmbiguousSymbol(ArrayRef<SourceLine> Frames) const {
+  SymbolTable Used;
+  for (size_t I = 0; I < L.Units.size(); ++I)
+    if (any_of(Frames, [&](const SourceLine &At) {
+          return sys::path::filename(At.File) ==
+                 sys::path::filename(L.Units[I].file());
+        }))
+      Used.add(objectOf(I));
+  StringMap<const ProjectUnit *> Owners;
+  for (const size_t I : L.unitsFor()) {
+    const ProjectUnit &U = L.Units[I];
+    SymbolTable Own;
+    for (const StringRef Name : Own.add(objectOf(I)).Defined.keys())
+      if (const ProjectUnit *First = Owners.insert({Name, &U}).first->second;
+          First->Target != U.Target && First->file() != U.file() &&
+          U.isChecked() && Name[0] != '_' &&
+          (Used.Defined.count(Name) || Used.Undefined.count(Name)))
+        return Name.str();
+  }
+  return "";
 }
 
 Error FuzzBuild::compileHarness() {
@@ -488,6 +531,8 @@ Error FuzzBuild::buildReproducer(const FaultCandidate &Candidate,
   Objects.insert(Candidate.Entry.empty() ? Objects.end() : Objects.begin(),
                  Client.Files[0]);
   append_range(Flags, Objects);
+  for (const size_t I : L.hostUnitsFor(Candidate.Entry))
+    Flags.push_back(objectOf(I));
   // The automaton takes the addresses of inline functions.
   Flags.push_back("-Wl,--unresolved-symbols=ignore-all");
   append_range(Flags, Candidate.LinkFlags);

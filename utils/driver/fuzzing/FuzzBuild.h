@@ -16,6 +16,7 @@
 #include "driver/fuzzing/Candidate.h"
 #include "driver/fuzzing/Library.h"
 #include "driver/project/Change.h"
+#include "driver/replay/Replay.h"
 #include "driver/support/CompileCache.h"
 
 namespace transver {
@@ -33,6 +34,12 @@ public:
   llvm::Error buildFuzzer();
   /// Describes the units and entry points that buildFuzzer() had to leave out.
   std::vector<std::string> Omissions;
+
+  /// Returns true if \p File, as the debug information spells it, is the project's.
+  bool hasSource(llvm::StringRef File) const;
+  /// Returns a symbol in the units of \p Frames that two libraries define, or nothing.
+  /// All libraries are linked together, so it may be bound to the wrong one.
+  std::string findAmbiguousSymbol(llvm::ArrayRef<SourceLine> Frames) const;
 
   /// A version of the code that a reproducer runs. By default, the fuzzer's.
   struct Variant {

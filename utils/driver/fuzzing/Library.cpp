@@ -18,13 +18,18 @@ namespace transver {
 
 std::vector<size_t> Library::unitsFor(const std::string &Entry) const {
   std::vector<size_t> Indices;
+  if (!Entry.empty())
+    Indices = EntryUnits.at(Entry);
   for (size_t I = 0; I < Units.size(); ++I)
     if (Units[I].Role == UnitRole::Library ||
         Units[I].Role == UnitRole::Vendored)
       Indices.push_back(I);
-  if (!Entry.empty())
-    append_range(Indices, EntryUnits.at(Entry));
   return Indices;
+}
+
+std::vector<size_t> Library::hostUnitsFor(const std::string &Entry) const {
+  return Host != Entry && EntryUnits.count(Host) ? EntryUnits.at(Host)
+                                                 : std::vector<size_t>();
 }
 
 std::vector<std::string>
@@ -43,6 +48,8 @@ Library::buildArguments(const std::string &Client,
   // have tentative definitions.
   if (!Client.empty())
     Files.insert(Entry.empty() ? Files.end() : Files.begin(), Client);
+  for (const size_t I : hostUnitsFor(Entry))
+    Files.push_back(realPath(Units[I].file()));
   append_range(Words, Files);
   append_range(Words, LinkFlags);
   Words.push_back("-lm");
@@ -100,9 +107,20 @@ private:
     if (json::Path::Root Ignored; !JSON || !fromJSON(*JSON, Unit, Ignored))
       return std::nullopt;
     const std::lock_guard<std::mutex> Held(Lock);
-    if (U.Role != UnitRole::Test)
+    if (U.isChecked())
       Inputs.insert(Result.Inputs.begin(), Result.Inputs.end());
     return Unit;
+  }
+
+  /// Returns the name of a program that takes its main() from a library, if any.
+  std::string programWithoutMain() const {
+    std::map<std::string, bool> HasMain;
+    for (const ProjectUnit &U : P.Units)
+      if (U.Role == UnitRole::Program)
+        HasMain[U.Target] |= mayDefine(readTrustedFile(U.file()), "main");
+    const auto Found =
+        find_if(HasMain, [](const auto &Each) { return !Each.second; });
+    return Found == HasMain.end() ? "" : Found->first;
   }
 
   void describeLibrary() {
@@ -117,7 +135,8 @@ private:
                       [&](const api::Function &F) { return F.Name == Name; });
       };
       if (!Unit || Defines("main") || Defines("tv_enter")) {
-        U.Role = UnitRole::Ignored;
+        U.Target = Unit && Defines("main") ? programWithoutMain() : "";
+        U.Role = U.Target.empty() ? UnitRole::Ignored : UnitRole::Program;
         return;
       }
       if (Defines(FuzzEntryPoint))
@@ -143,8 +162,9 @@ private:
     std::vector<std::pair<const ProjectUnit *, std::set<const api::Step *>>>
         Clients;
     for (const ProjectUnit &U : P.Units) {
-      if ((U.Role != UnitRole::Test && U.Role != UnitRole::Program) ||
-          isCXXFile(U.file()))
+      if ((U.Role != UnitRole::Test && U.Role != UnitRole::Program &&
+           U.Role != UnitRole::Example) ||
+          isOtherLanguage(U.file()))
         continue;
       auto &Named =
           Clients.emplace_back(&U, std::set<const api::Step *>()).second;
@@ -185,11 +205,12 @@ private:
     for (size_t I = 0; I < L.Units.size(); ++I)
       ByTarget[{L.Units[I].Role, L.Units[I].Target}].push_back(I);
     for (const auto &[Target, Indices] : ByTarget)
-      if (Target.first == UnitRole::Program ||
-          Target.first == UnitRole::FuzzTarget)
-        L.EntryUnits[L.Harness.addEntryPoint(Target.first == UnitRole::Program
-                                                 ? api::EntryKind::Program
-                                                 : api::EntryKind::FuzzTarget,
+      if (const UnitRole Role = Target.first; Role == UnitRole::Program ||
+                                              Role == UnitRole::Example ||
+                                              Role == UnitRole::FuzzTarget)
+        L.EntryUnits[L.Harness.addEntryPoint(Role == UnitRole::FuzzTarget
+                                                 ? api::EntryKind::FuzzTarget
+                                                 : api::EntryKind::Program,
                                              Target.second)] = Indices;
   }
 

@@ -22,6 +22,8 @@ struct Library : Project {
   api::Usage Usage;
   /// For the step of each fuzz target and program, the indices of its own units.
   std::map<std::string, std::vector<size_t>> EntryUnits;
+  /// The step of a program whose symbols the library uses, once it is built.
+  std::string Host;
   /// The flags that switch on the assertions that the build disables.
   std::vector<std::string> AssertionFlags;
   /// No struct seems to be allocated with more room for its last array.
@@ -34,9 +36,16 @@ struct Library : Project {
       return U.Role == UnitRole::FuzzTarget;
     });
   }
-  /// Returns the indices of the units that are linked with each client, followed
-  /// by those of the step \p Entry, if it is not empty.
+  /// Returns the indices of the units of the step \p Entry, if it is not empty,
+  /// followed by those that are linked with each client.
   std::vector<size_t> unitsFor(const std::string &Entry = "") const;
+  /// Returns the units of Host that \p Entry lacks. They must be linked last.
+  std::vector<size_t> hostUnitsFor(const std::string &Entry) const;
+  /// Returns true if the step \p Entry runs an example.
+  bool isExample(const std::string &Entry) const {
+    return !Entry.empty() &&
+           Units[EntryUnits.at(Entry)[0]].Role == UnitRole::Example;
+  }
   /// Returns the compiler's arguments that build unitsFor(Entry), and \p Client
   /// unless it is empty, in one command.
   std::vector<std::string> buildArguments(const std::string &Client = "",

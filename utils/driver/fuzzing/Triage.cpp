@@ -3,7 +3,9 @@
 #include "driver/fuzzing/Triage.h"
 #include "driver/execution/SanitizerLog.h"
 #include "driver/execution/Sanitizers.h"
+#include "driver/program/SourceCache.h"
 #include "driver/support/Limits.h"
+#include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "harness/api/Names.h"
 #include "llvm/ADT/StringExtras.h"
@@ -105,22 +107,32 @@ void Triage::enqueue(FaultCandidate Candidate) {
   Pending.push_back(std::move(Candidate));
 }
 
-/// Returns the project's frames in each stack of \p Fault.
-std::vector<CallStack> Triage::stacksOf(const SanitizerReport &Fault) const {
+/// Stores in \p Bug the project's frames in each stack of \p Fault.
+void Triage::readStacks(const SanitizerReport &Fault, LibraryBug &Bug) const {
   symbolize::LLVMSymbolizer Symbolizer;
   const auto IsOwn = [&](const DILineInfo &Frame) {
-    // The directory differs in the base commit.
     return Frame.FileName != DILineInfo::BadString &&
            !api::matches(Frame.FunctionName, "__transver_* reach_error") &&
            (Graph.isDefined(Frame.FunctionName) ||
-            any_of(L.Units, [&](const ProjectUnit &U) {
-              return sys::path::filename(U.file()) ==
-                     sys::path::filename(Frame.FileName);
-            }));
+            Build.hasSource(Frame.FileName));
   };
-  std::vector<CallStack> Stacks;
+  const auto FollowsEdit = [&](const DILineInfo &Frame) {
+    if (!Reviewed)
+      return false;
+    // Line tables have no StartLine. A function's first line is left out, because
+    // it also changes when the function is only renamed.
+    unsigned First = Frame.Line;
+    if (Frame.StartAddress)
+      if (const auto Entry = expectedToOptional(Symbolizer.symbolizeCode(
+              Build.reproducer(),
+              {*Frame.StartAddress, object::SectionedAddress::UndefSection})))
+        First = std::min(First, Entry->Line + 1);
+    return any_of(Reviewed->linesOf(Frame.FileName), [&](const Lines &Part) {
+      return Part.meets({First, Frame.Line});
+    });
+  };
   for (const auto &[Title, Frames] : Fault.Stacks) {
-    CallStack &Stack = Stacks.emplace_back(CallStack{Title, {}});
+    CallStack &Stack = Bug.Stacks.emplace_back(CallStack{Title, {}});
     for (const SanitizerReport::Frame &At :
          ArrayRef<SanitizerReport::Frame>(Frames).take_front(48))
       if (const auto Inlined =
@@ -128,20 +140,25 @@ std::vector<CallStack> Triage::stacksOf(const SanitizerReport &Fault) const {
                   Build.reproducer(),
                   {At.Address, object::SectionedAddress::UndefSection})))
         for (unsigned I = 0; I < Inlined->getNumberOfFrames(); ++I)
-          if (const DILineInfo &Frame = Inlined->getFrame(I); IsOwn(Frame))
+          if (const DILineInfo &Frame = Inlined->getFrame(I); IsOwn(Frame)) {
+            Bug.FollowsEdit |= FollowsEdit(Frame);
             Stack.Frames.push_back(
                 {relativeTo(realPath("."), realPath(Frame.FileName)),
                  Frame.FunctionName,
                  Frame.Line ? Frame.Line : Frame.StartLine});
+          }
   }
-  return Stacks;
 }
 
-std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate,
-                                          const FuzzBuild::Variant &Code) {
+static std::string lastCallOf(const FaultCandidate &Candidate) {
+  return Candidate.Calls.empty() ? "the harness" : Candidate.Calls.back();
+}
+
+/// Returns what the reproducer prints, or nothing if it cannot run to its end.
+std::optional<std::string>
+Triage::runReproducer(const FaultCandidate &Candidate,
+                      const FuzzBuild::Variant &Code) {
   const bool IsHang = Candidate.Kind == "hang";
-  const std::string LastCall =
-      Candidate.Calls.empty() ? "the harness" : Candidate.Calls.back();
   if (Error E = Build.buildReproducer(
           Candidate, ProvesHangs && (IsHang || Candidate.Kind == "stack"),
           Code)) {
@@ -149,7 +166,8 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate,
       consumeError(std::move(E));
       return {};
     }
-    Problems.insert("the reproducer for " + LastCall + " does not compile: " +
+    Problems.insert("the reproducer for " + lastCallOf(Candidate) +
+                    " does not compile: " +
                     StringRef(toString(std::move(E)))
                         .split("error: ")
                         .second.split('\n')
@@ -160,13 +178,15 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate,
   // take for one of the program.
   const std::string MemoryLimit =
       IsHang ? "mmap_limit_mb=2048" : "hard_rss_limit_mb=2048";
+  const StringRef EndOfLog =
+      "end-of-reproducer"; // It is missing if the disk is full.
   // The signal makes the sanitizer print the stack of a hang. Uninstrumented code
   // has smaller frames, and so gets a smaller stack.
   const std::string Script =
       std::string(Code.PlainFile.empty() ? "" : "ulimit -s 256; ") +
-      "exec timeout --foreground -k1 -sABRT " + (IsHang ? "3" : "8") +
-      " \"$0\" >/dev/null";
-  const std::string Log =
+      "timeout --foreground -k1 -sABRT " + (IsHang ? "3" : "8") +
+      " \"$0\" >/dev/null; echo " + EndOfLog.str();
+  std::string Log =
       Build
           .run({"/bin/sh", "-c", Script, Build.reproducer()},
                {"ASAN_OPTIONS=symbolize=0:handle_abort=1:allocator_may_return_"
@@ -176,8 +196,20 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate,
                 "TRANSVER_OPTIONS=symbolizer="},
                {std::min(Build.deadline(), after(30))}, "reproducer.out")
           .second;
-  if (isOver(Build.deadline()))
-    return {}; // The log may be incomplete.
+  if (isOver(Build.deadline()) || !StringRef(Log).contains(EndOfLog) ||
+      StringRef(Log).contains("symbol lookup error"))
+    return {};
+  return Log;
+}
+
+/// Returns the faults of the reproducer, or nothing if it cannot run.
+std::optional<std::vector<LibraryBug>>
+Triage::reproduce(const FaultCandidate &Candidate,
+                  const FuzzBuild::Variant &Code) {
+  const bool IsHang = Candidate.Kind == "hang";
+  const std::string Log = runReproducer(Candidate, Code).value_or("");
+  if (Log.empty())
+    return std::nullopt;
   std::vector<SanitizerReport> Logged =
       parseSanitizerLog(Log, /*WithMonitors=*/true);
   // A library's own diagnostics may look like those of a monitor.
@@ -213,7 +245,9 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate,
     LibraryBug Bug = {Property.str(),
                       IsTimeout ? "the call does not return within 3 s"
                                 : Fault.Message,
-                      stacksOf(Fault), Candidate};
+                      {},
+                      Candidate};
+    readStacks(Fault, Bug);
     Bug.Check = Check.str();
     Bug.IsFirstOfCheck = IsFirstOfCheck;
     if (IsTimeout)
@@ -223,11 +257,14 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate,
           "the loop at line " + utostr(Fault.Line) + " may still end";
     if (Fault.IsNullCall && Candidate.FailedAllocation.empty())
       Bug.Trigger.Doubt = "the caller may have to provide this callback";
+    Bug.MayEnd = IsTimeout || Fault.IsWarning;
     if (Bug.Stacks[0].Frames.empty()) {
+      if (Code.BaseOf && !IsConsequence && Candidate.Kind != "leak")
+        return std::nullopt; // It may have called a function that is new.
       if (Candidate.Kind == "memory" && Candidate.Doubt.empty() &&
-          !IsConsequence && !Code.BaseOf)
-        Problems.insert("the harness fails in its own code at " + LastCall +
-                        ": " + Bug.Message);
+          !IsConsequence)
+        Problems.insert("the harness fails in its own code at " +
+                        lastCallOf(Candidate) + ": " + Bug.Message);
     } else if (!IsTimeout || Candidate.ExtremeArgument.empty()) {
       erase_if(Bug.Stacks,
                [](const CallStack &Stack) { return Stack.Frames.empty(); });
@@ -243,28 +280,56 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate,
   return Found;
 }
 
-/// Reruns the reproducer of \p Found as the project builds it, and on the base
-/// commit.
-void Triage::compareWithOtherBuilds(std::vector<LibraryBug> &Found) {
+/// Looks for reasons why the project's own build may not show \p Bug.
+void Triage::compareWithOwnBuild(LibraryBug &Bug) {
   const std::vector<std::string> Levels =
       selectFlags(L.Units[0].Source.ClangFlags, "-O*");
-  std::optional<std::vector<LibraryBug>> Old;
-  for (LibraryBug &Bug : Found) {
-    if (Bug.isCertain() && Bug.Property == "stack-overflow" &&
-        !Levels.empty() && Levels.back() != "-O0" &&
-        reproduce(Bug.Trigger, {nullptr, Bug.Where.File}).empty())
+  if (Bug.Property == "stack-overflow" && !Levels.empty() &&
+      Levels.back() != "-O0")
+    if (const auto Plain = reproduce(Bug.Trigger, {nullptr, Bug.Where.File});
+        Plain && Plain->empty())
       Bug.Trigger.Doubt = "not with the project's " + Levels.back();
-    if (!Reviewed || !Bug.isCertain())
+  if (const std::string Name = Build.findAmbiguousSymbol(Bug.Stacks[0].Frames);
+      !Name.empty())
+    Bug.Trigger.Doubt = "several libraries define '" + Name + "'";
+}
+
+/// Decides which of the faults \p Found of one reproducer the change has caused.
+void Triage::compareWithBase(std::vector<LibraryBug> &Found) {
+  // Calls that the base commit handles are legal, however unusual they seem. But a
+  // change may add an assertion in order to forbid them.
+  const auto MayBeRegression = [](const LibraryBug &Bug) {
+    return Bug.FollowsEdit && !Bug.MayEnd && Bug.Property != "errors";
+  };
+  if (none_of(Found, [&](const LibraryBug &Bug) {
+        return Bug.isCertain() || MayBeRegression(Bug);
+      }))
+    return;
+  const auto Old = reproduce(Found[0].Trigger, {Reviewed, ""});
+  SourceCache Texts;
+  const auto LineOf = [&](const LibraryBug &Bug) {
+    return withoutBlanks(Texts.line(Bug.Where.File, Bug.Where.Line));
+  };
+  for (LibraryBug &Bug : Found) {
+    if (Old && Old->empty() && MayBeRegression(Bug))
+      Bug.Trigger.Doubt.clear();
+    // A generated file is the same in both builds.
+    if (!Bug.isCertain() || (Reviewed->isGenerated(Bug.Where.File) &&
+                             Reviewed->timesAdded(LineOf(Bug)) > 0))
       continue;
-    if (!Old)
-      Old = reproduce(Bug.Trigger, {Reviewed, ""});
-    // The change may have renamed the function, or moved the code to a helper.
-    Bug.IsInBase = any_of(*Old, [&](const LibraryBug &Other) {
-      return Other.Property == Bug.Property &&
-             (Other.Where.Function == Bug.Where.Function ||
-              Other.Message == Bug.Message ||
-              api::matches(Bug.Trigger.Kind, "hang stack"));
-    });
+    if (!Old && !Bug.FollowsEdit)
+      Bug.Trigger.Doubt =
+          "it is in unchanged code, and its reproducer does not run on " +
+          Reviewed->Base;
+    // The change may have moved or rewritten the faulty line.
+    Bug.IsInBase = Old && any_of(*Old, [&](const LibraryBug &Other) {
+                     return Other.Property == Bug.Property &&
+                            (LineOf(Other) == LineOf(Bug) ||
+                             Reviewed->timesAdded(LineOf(Other)) < 0 ||
+                             (Other.Where.Function == Bug.Where.Function &&
+                              Other.Message == Bug.Message) ||
+                             api::matches(Bug.Trigger.Kind, "hang stack"));
+                   });
   }
 }
 
@@ -276,11 +341,16 @@ static bool isBrokenPrecondition(const LibraryBug &Bug) {
 }
 
 bool Triage::isRedundant(const FaultCandidate &Candidate) const {
-  constexpr unsigned MaxFailures = 2;
+  // A wild access hits a red zone or not, depending on the layout of the executable.
+  const unsigned MaxFailures =
+      Candidate.Kind == "memory" && Candidate.Doubt.empty() ? 8 : 2;
   const Site Known = Sites.lookup(Candidate.Site);
-  return Known.Failures == MaxFailures || rankOf(Candidate) <= Known.BestRank ||
+  return Known.Failures >= MaxFailures ||
+         Known.OldBugs >= (Candidate.ReachesChange ? 3 : 2) ||
+         rankOf(Candidate) <= Known.BestRank ||
          any_of(Faults, [&](const LibraryBug &Bug) {
-           return !Bug.isCertain() && Bug.Trigger.Doubt == Candidate.Doubt;
+           return !Bug.isCertain() && Bug.Trigger.Doubt == Candidate.Doubt &&
+                  !Candidate.ReachesChange;
          });
 }
 
@@ -298,8 +368,9 @@ bool Triage::examineNext() {
   });
   // Confirming a hang may take seconds, so it may wait.
   const auto Priority = [](const FaultCandidate &C) {
-    return std::tuple(C.Doubt.empty(), !C.Entry.empty(), C.Derivation.empty(),
-                      rankOf(C), C.Kind != "hang", -int(C.Calls.size()));
+    return std::tuple(C.Doubt.empty(), C.ReachesChange, !C.Entry.empty(),
+                      C.Derivation.empty(), rankOf(C), C.Kind != "hang",
+                      -int(C.Calls.size()));
   };
   const auto Next =
       std::max_element(Pending.begin(), Pending.end(),
@@ -313,10 +384,20 @@ bool Triage::examineNext() {
       (!Next->Doubt.empty() &&
        SpentOnWarnings > std::chrono::seconds(5) + (Begin - Start) / 8))
     return false;
-  std::vector<LibraryBug> Found = reproduce(*Next);
+  std::vector<LibraryBug> Found =
+      reproduce(*Next).value_or(std::vector<LibraryBug>());
   const bool IsReproduced = !Found.empty();
-  erase_if(Found, isBrokenPrecondition);
-  compareWithOtherBuilds(Found);
+  erase_if(Found, [&](const LibraryBug &Bug) {
+    return isBrokenPrecondition(Bug) ||
+           (L.isExample(Bug.Trigger.Entry) &&
+            (!Graph.isDefined(Bug.Where.Function) ||
+             (Bug.Property == "errors" && Bug.Stacks[0].Frames.size() <= 2)));
+  });
+  if (Reviewed)
+    compareWithBase(Found);
+  for (LibraryBug &Bug : Found)
+    if (Bug.isCertain())
+      compareWithOwnBuild(Bug);
   if (isOver(Build.deadline()))
     return false;
   const FaultCandidate Candidate = std::move(*Next);
@@ -325,8 +406,10 @@ bool Triage::examineNext() {
     SpentOnWarnings += Clock::now() - Begin;
   // Another input may reach the place of an old bug in a new way.
   Site &Known = Sites[Candidate.Site];
-  if (!IsReproduced || (!Found.empty() && Found.back().IsInBase))
+  if (!IsReproduced)
     ++Known.Failures;
+  else if (!Found.empty() && Found.back().IsInBase)
+    ++Known.OldBugs;
   else
     Known.BestRank = rankOf(Candidate);
   for (LibraryBug &Bug : Found) {

@@ -35,6 +35,9 @@ struct LibraryBug {
   /// Where its reproducer fails, if it continues after each fault.
   std::vector<SourceLine> Companions = {};
   bool IsInBase = false; ///< The reproducer also fails before the change.
+  /// A function on its stacks has a changed line, at or before that of the frame.
+  bool FollowsEdit = false;
+  bool MayEnd = false; ///< It is a hang that is not proved to be infinite.
 
   /// Returns false if the harness may have broken an unstated precondition.
   bool isCertain() const { return Trigger.Doubt.empty(); }
@@ -66,14 +69,19 @@ public:
   const std::set<std::string> &problems() const { return Problems; }
 
 private:
-  std::vector<LibraryBug> reproduce(const FaultCandidate &Candidate,
-                                    const FuzzBuild::Variant &Code = {});
-  std::vector<CallStack> stacksOf(const SanitizerReport &Fault) const;
-  void compareWithOtherBuilds(std::vector<LibraryBug> &Found);
+  std::optional<std::string> runReproducer(const FaultCandidate &Candidate,
+                                           const FuzzBuild::Variant &Code);
+  std::optional<std::vector<LibraryBug>>
+  reproduce(const FaultCandidate &Candidate,
+            const FuzzBuild::Variant &Code = {});
+  void readStacks(const SanitizerReport &Fault, LibraryBug &Bug) const;
+  void compareWithOwnBuild(LibraryBug &Bug);
+  void compareWithBase(std::vector<LibraryBug> &Found);
   bool isRedundant(const FaultCandidate &Candidate) const;
 
   struct Site {
     unsigned Failures = 0; ///< The reproducers that showed nothing.
+    unsigned OldBugs = 0;  ///< Those that also failed on the base commit.
     int BestRank = -1;
   };
   const Library &L;

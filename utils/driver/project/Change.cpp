@@ -1,20 +1,23 @@
 //===- Change.cpp - What a pull request or a commit changes ---------------===//
 
 #include "driver/project/Change.h"
+#include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
+#include "driver/support/StringUtils.h"
 #include "harness/api/Names.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Program.h"
+#include "llvm/Support/VirtualFileSystem.h"
 
 using namespace llvm;
 
 namespace transver {
 
 static bool isSourceFile(StringRef File) {
-  return api::matches(
-      File, "*.c *.h *.i *.inc *.inl *.def *.cc *.cpp *.cxx *.hpp *.transver");
+  return api::matches(File, "*.c *.h *.i *.inc *.inl *.def *.cc *.cpp *.cxx "
+                            "*.hpp *.s *.S *.transver");
 }
 
 std::map<std::string, std::vector<Lines>> parseDiff(StringRef Diff) {
@@ -65,7 +68,7 @@ bool Change::git(std::vector<std::string> Arguments,
   }
   Arguments.insert(Arguments.begin(),
                    {*Git, "--no-pager", "-c", "core.quotePath=false", "-c",
-                    "diff.relative=false", "-c", "diff.renames=false"});
+                    "diff.relative=false", "-c", "diff.renames=true"});
   const ProcessStatus Status = runProcess(
       Arguments, Root, Temporary.file("git"), {after(60)}, Environment);
   Output = readTrustedFile(Temporary.file("git"));
@@ -79,8 +82,9 @@ std::set<std::string> Change::listSources(std::vector<std::string> Arguments,
   std::set<std::string> Files;
   if (git(std::move(Arguments), Environment))
     for (StringRef File : split(Output, '\0'))
+      // Other tags mark the files outside of a sparse checkout.
       if ((!IsTagged || File.consume_front("H ")) &&
-          isSourceFile(File)) // Not sparse.
+          (isSourceFile(File) || Changed.count(NewDir + "/" + File.str())))
         Files.insert(File.str());
   return Files;
 }
@@ -97,11 +101,29 @@ bool Change::read(StringRef Dir, StringRef Commit) {
   if (!git({"rev-parse", "--show-toplevel"}))
     return Fail();
   NewDir = Root = realPath(StringRef(Output).rtrim('\n'));
-  const std::string Against = Commit.empty() ? "--cached" : Base;
-  if (!git({"diff", "--unified=0", "--no-color", "--no-ext-diff", "--no-prefix",
-            Against, "--"}))
+  // What the other branch has gained since is not undone by this one.
+  BaseCommit = !Commit.empty() && git({"merge-base", Base, "HEAD"})
+                   ? splitNonEmpty(Output, '\n').back().str()
+                   : Base;
+  const std::string Against = Commit.empty() ? "--cached" : BaseCommit;
+  if (!git({"diff", "--unified=0", "--no-color", "--no-ext-diff",
+            "--no-textconv", "--text", "--no-prefix", Against, "--"}))
     return Fail();
   auto Files = parseDiff(Output);
+  StringRef OldName;
+  for (StringRef Row : split(Output, '\n')) {
+    if (Row.consume_front("+")) {
+      ++AddedLines[withoutBlanks(Row)];
+    } else if (Row.consume_front("-")) {
+      --AddedLines[withoutBlanks(Row)];
+    } else if (Row.consume_front("rename from ")) {
+      OldName = Row;
+    } else if (Row.consume_front("rename to ")) {
+      OldNames[Row] = OldName.str();
+      Files[Row.str()]
+          .emplace_back(); // Its includes may now find other headers.
+    }
+  }
   Sources = listSources({"ls-files", "-t"});
   if (Commit.empty() && !listSources({"diff", "--name-only"}).empty()) {
     NewDir = realPath(Temporary.path()) + "/index";
@@ -125,6 +147,14 @@ ArrayRef<Lines> Change::linesOf(StringRef File) const {
         Path == realPath(File))
       return Parts;
   return {};
+}
+
+bool Change::isGenerated(StringRef File) const {
+  return !Sources.count(relativeTo(NewDir, realPath(File)));
+}
+
+int Change::timesAdded(StringRef Line) const {
+  return AddedLines.lookup(withoutBlanks(Line));
 }
 
 bool Change::touches(ArrayRef<std::string> Files) const {
@@ -174,16 +204,33 @@ std::string Change::movePaths(StringRef Text, StringRef Dir) const {
   return join(Parts, Dir.str() + "/");
 }
 
-std::optional<Compilation> Change::inBase(const Compilation &Source) {
+bool Change::makeBase() {
   const std::string Index = "GIT_INDEX_FILE=" + Temporary.file("base-index");
+  if (!git({"read-tree", BaseCommit}, Index) || !makeSnapshot(baseDir(), Index))
+    return false;
+  // Generated files, such as those of a unity build, include by absolute paths.
+  vfs::YAMLVFSWriter Overlay;
+  for (const std::string &Path : make_first_range(Changed))
+    if (const std::string Old = movePaths(Path, baseDir());
+        sys::fs::is_regular_file(Old))
+      Overlay.addFileMapping(movePaths(Path, Root), Old);
+  std::string Text;
+  raw_string_ostream OS(Text);
+  Overlay.write(OS);
+  return !writeWholeFile(Temporary.file("overlay"), OS.str());
+}
+
+std::optional<Compilation> Change::inBase(const Compilation &Source) {
   if (!HasBase.has_value())
-    HasBase = git({"read-tree", Base}, Index) && makeSnapshot(baseDir(), Index);
+    HasBase = makeBase();
   Compilation Old = relocate(Source, [&](StringRef Path) {
     const std::string Real = realPath(Path), Name = relativeTo(NewDir, Real);
     return Real == NewDir ? baseDir()
            : Name == Real ? Real
-                          : baseDir() + "/" + Name;
+                          : baseDir() + "/" +
+                                (OldNames.count(Name) ? OldNames[Name] : Name);
   });
+  Old.ClangFlags.push_back("-ivfsoverlay" + Temporary.file("overlay"));
   if (!*HasBase || !sys::fs::exists(Old.Files[0]))
     return std::nullopt;
   return Old;

@@ -12,6 +12,7 @@
 
 #include "driver/support/Request.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringMap.h"
 #include <map>
 #include <set>
 
@@ -35,14 +36,20 @@ Compilation relocate(Compilation Source,
 
 class Change {
 public:
-  /// Compares the work tree that contains \p Dir with \p Commit. If that is empty,
-  /// compares the index with HEAD. Returns false after reporting an error.
+  /// Compares the work tree that contains \p Dir with the merge base of
+  /// \p Commit and HEAD. If \p Commit is empty, compares the index with HEAD.
+  /// Returns false after reporting an error.
   bool read(llvm::StringRef Dir, llvm::StringRef Commit);
 
   /// Returns true if one of \p Files is changed or new.
   bool touches(llvm::ArrayRef<std::string> Files) const;
   /// Returns the changed lines of \p File.
   llvm::ArrayRef<Lines> linesOf(llvm::StringRef File) const;
+
+  /// Returns how much more often the text \p Line is added than removed, in all files.
+  int timesAdded(llvm::StringRef Line) const;
+  /// Returns true if git does not have \p File, so that its old version is unknown.
+  bool isGenerated(llvm::StringRef File) const;
 
   /// Returns \p Source as it was in the base commit, or nothing if its file is new.
   /// Not thread-safe, since the first call makes the snapshot.
@@ -68,10 +75,15 @@ private:
               llvm::ArrayRef<std::string> Environment = {});
   bool makeSnapshot(const std::string &Dir,
                     llvm::ArrayRef<std::string> Environment);
+  bool makeBase();
   void linkRest(const std::string &Snapshot, const std::string &Subdir) const;
 
   TemporaryDirectory Temporary;
   std::string Output; ///< Of the latest git command.
+  std::string BaseCommit;
+  llvm::StringMap<std::string>
+      OldNames; ///< Of renamed files; relative to Root.
+  llvm::StringMap<int> AddedLines;
   std::optional<bool> HasBase;
 };
 

@@ -31,6 +31,18 @@ bool isVendoredPath(StringRef Path) {
   });
 }
 
+/// Returns the macros that may select a variant of a library, such as `-DWIDTH=16`.
+/// Static and shared builds differ in macros that are only switched on.
+std::set<std::string> variantMacros(const Compilation &Source) {
+  std::set<std::string> Macros;
+  for (const std::string &Flag : selectFlags(Source.ClangFlags, "-D*=*"))
+    if (const StringRef Value = StringRef(Flag).split('=').second;
+        !Value.empty() && Value != "1" &&
+        all_of(Value, [](char C) { return isAlnum(C) || C == '_'; }))
+      Macros.insert(Flag);
+  return Macros;
+}
+
 class ProjectPlanner {
 public:
   ProjectPlanner(const CheckRequest &Request, ArrayRef<CompileCommand> Commands,
@@ -50,15 +62,17 @@ public:
         UsesOfFile[C.File].push_back({&C, std::move(Target)});
     for (const auto &Entry : UsesOfFile)
       noteTestTargets(Entry.second);
+    P.Duplicates = Commands.size() - UsesOfFile.size();
     for (const auto &Entry : UsesOfFile)
       if (!addFile(Entry.second))
         return false;
-    P.Duplicates = Commands.size() - UsesOfFile.size();
     if (!has(UnitRole::Library))
       addHeaderOnlyLibraries();
     if (P.checkedSources().empty())
       promoteTests();
     addUnbuiltFuzzTargets();
+    if (!has(UnitRole::FuzzTarget) && !has(UnitRole::Program))
+      chooseExamples();
     P.HasPublicInterface =
         !has(UnitRole::Program) || HasSharedLibrary || !Build.InstallsFiles ||
         Build.InstallsHeaders ||
@@ -139,7 +153,7 @@ private:
       return UnitRole::Test;
     // Small projects compile the library into each test.
     if (!mayDefine(Text, "main") ||
-        (!isCXXFile(Name) &&
+        (!isOtherLanguage(Name) &&
          definesMain(Source, Request.deadline(CheckRequest::LibrarySeconds)) ==
              false))
       return UnitRole::Library;
@@ -147,7 +161,7 @@ private:
   }
 
   std::optional<Compilation> translate(CompileCommand C) const {
-    if (isCXXFile(C.File))
+    if (isOtherLanguage(C.File))
       C.Flags =
           selectFlags(C.Flags, "-D* -U* -I* -i* -std=* -fno-rtti "
                                "-fno-exceptions -f*signed-char -fshort-*");
@@ -163,6 +177,7 @@ private:
     for (const Use &U : Uses)
       ByRank.insert({{isForTests(U.Target), U.Target.Kind}, &U});
     std::optional<ProjectUnit> First;
+    std::set<std::set<std::string>> Variants;
     for (const auto &[Rank, U] : ByRank) {
       const std::optional<UnitRole> Rule = ruleFor(File, U->Target.Name);
       if (Rule == UnitRole::Ignored || (First && Rank.first))
@@ -175,9 +190,14 @@ private:
         return reportFailure(
             "'" + Source->Database + "' compiles '" + File +
             "' for several targets; use a database for one of them");
-      if (First && (First->Role != UnitRole::Program ||
-                    U->Target.Kind != BuildTarget::Executable ||
-                    U->Target.Name == First->Target))
+      const bool IsVariant = Variants.insert(variantMacros(*Source)).second &&
+                             First && First->Role == UnitRole::Library &&
+                             U->Target.Kind != BuildTarget::Executable;
+      P.Duplicates -= IsVariant;
+      if (First && !IsVariant &&
+          (First->Role != UnitRole::Program ||
+           U->Target.Kind != BuildTarget::Executable ||
+           U->Target.Name == First->Target))
         continue;
       ProjectUnit Unit = {*Source, Rule ? *Rule : guessRole(*Source, U->Target),
                           Rank.first ? "" : U->Target.Name};
@@ -214,7 +234,7 @@ private:
       const std::string Macro = implementationMacro(readTrustedFile(Header));
       const auto User = find_if(P.Units, [&](const ProjectUnit &U) {
         return !Macro.empty() && U.Role == UnitRole::Test &&
-               !isCXXFile(U.file()) &&
+               !isOtherLanguage(U.file()) &&
                StringRef(readTrustedFile(U.file()) +
                          join(U.Source.ClangFlags, " "))
                    .contains(Macro);
@@ -266,6 +286,36 @@ private:
     }
   }
 
+  /// Lets the examples that seem to read input stand in for fuzz targets. They reach
+  /// what generated calls cannot, such as an interface of function pointers.
+  void chooseExamples() {
+    constexpr size_t MaxExamples = 8, MaxBytes = 40000;
+    std::multimap<size_t, ProjectUnit *> BySize;
+    for (ProjectUnit &U : P.Units) {
+      if (U.Role != UnitRole::Test || ruleFor(U.file(), U.Target))
+        continue;
+      const std::string Text = readTrustedFile(U.file());
+      if (const StringRef Code = Text;
+          Code.size() < MaxBytes && mayDefine(Code, "main") &&
+          (Code.count("argv") > 2 || Code.contains("argv[1]") ||
+           Code.contains("stdin")))
+        BySize.emplace(Code.size(), &U);
+    }
+    while (BySize.size() > MaxExamples)
+      BySize.erase(std::prev(BySize.end()));
+    StringSet<> Included;
+    for (ProjectUnit *U : make_second_range(BySize)) {
+      U->Target.clear();
+      *U = {U->Source, UnitRole::Example, uniqueName(U->file())};
+      const std::string Text = readTrustedFile(U->file());
+      for (const StringRef Header : headerNamesIn(Text))
+        Included.insert(sys::path::stem(Header));
+    }
+    for (ProjectUnit &U : P.Units)
+      if (U.Role == UnitRole::Test && Included.count(sys::path::stem(U.file())))
+        U.Role = UnitRole::FuzzHelper;
+  }
+
   const CheckRequest &Request;
   const ArrayRef<CompileCommand> Commands;
   const BuildSystem &Build;
@@ -280,14 +330,15 @@ private:
 
 bool ProjectUnit::isChecked() const {
   return (Role == UnitRole::Library || Role == UnitRole::Program) &&
-         !isCXXFile(file());
+         !isOtherLanguage(file());
 }
 
 std::vector<Compilation> Project::checkedSources() const {
   std::vector<Compilation> Sources;
-  StringSet<> Seen;
+  std::set<std::pair<std::string, std::set<std::string>>> Seen;
   for (const ProjectUnit &U : Units)
-    if ((U.isChecked() || !IsWholeBuild) && Seen.insert(U.file()).second)
+    if ((U.isChecked() || !IsWholeBuild) &&
+        Seen.emplace(U.file(), variantMacros(U.Source)).second)
       Sources.push_back(U.Source);
   return Sources;
 }
@@ -363,7 +414,8 @@ void printPlan(const Project &P, raw_ostream &OS) {
        {std::pair(UnitRole::Library,
                   P.HasPublicInterface ? "libraries" : "internal libraries"),
         {UnitRole::Program, "programs"},
-        {UnitRole::FuzzTarget, "fuzz targets"}}) {
+        {UnitRole::FuzzTarget, "fuzz targets"},
+        {UnitRole::Example, "examples used as fuzz targets"}}) {
     std::vector<std::string> Names;
     for (const ProjectUnit &U : P.Units)
       if (U.Role == Role && !U.Target.empty() && !is_contained(Names, U.Target))
@@ -376,9 +428,13 @@ void printPlan(const Project &P, raw_ostream &OS) {
       {Count(Is(UnitRole::Test)), "test or example file"},
       {Count(Is(UnitRole::Vendored)), "vendored file"},
       {Count([](const ProjectUnit &U) {
-         return U.Role <= UnitRole::Program && !U.isChecked();
+         return U.Role <= UnitRole::Program && isCXXFile(U.file());
        }),
        "C++ file"},
+      {Count([](const ProjectUnit &U) {
+         return U.Role <= UnitRole::Program && isAssemblyFile(U.file());
+       }),
+       "assembly file"},
       {Count(Is(UnitRole::Ignored)), "ignored file"},
       {P.Duplicates, "repeated compilation"}};
   std::vector<std::string> Parts;

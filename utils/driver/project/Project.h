@@ -30,14 +30,14 @@ struct ProjectUnit {
   std::string Target = {};
 
   const std::string &file() const { return Source.Files[0]; }
-  /// Returns true if its functions get results. C++ is only compiled and linked.
+  /// Returns true if its functions get results.
   bool isChecked() const;
 };
 
 struct Project {
   std::string Root;          ///< The top directory, as a canonical path.
   bool IsWholeBuild = false; ///< Otherwise the user has named the files.
-  /// A file occurs once, or once for each program that it is part of.
+  /// A file occurs once for each program, or variant of a library, that it is in.
   std::vector<ProjectUnit> Units;
   std::vector<std::string> LinkFlags; ///< For its external libraries.
   std::string InstalledHeaders; ///< Patterns; empty if they are not known.
@@ -45,7 +45,7 @@ struct Project {
   bool HasPublicInterface = true;
   size_t Duplicates = 0; ///< The commands that compile a file once more.
 
-  /// Returns the files of the checked units, each once.
+  /// Returns the files of the checked units, each variant once.
   std::vector<Compilation> checkedSources() const;
   /// Returns \p File with the flags of the nearest C unit, for a file that the
   /// build does not know.

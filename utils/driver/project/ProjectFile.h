@@ -22,7 +22,8 @@ enum class UnitRole {
   Program,
   Vendored, ///< Another project's code. It is linked, but not checked.
   FuzzTarget,
-  FuzzHelper, ///< It is linked with the fuzz targets that need it.
+  Example,    ///< It is run like a program, but only to test the library.
+  FuzzHelper, ///< It is linked with the fuzz targets and examples that need it.
   Test,       ///< A test or an example. It shows how to call the library.
   Ignored
 };

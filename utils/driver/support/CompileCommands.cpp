@@ -94,6 +94,12 @@ std::vector<std::string> flagsOf(ArrayRef<std::string> Argv, StringRef Dir) {
     StringRef Arg = Argv[I];
     if (is_contained(OutputAlone, Arg) || Arg == "--")
       continue;
+    // A precompiled header fits only the build's own flags.
+    if (Arg == "-Xclang" && I + 1 < Argv.size() &&
+        Argv[I + 1] == "-include-pch") {
+      I += 3;
+      continue;
+    }
     if (is_contained(OutputWithValue, Arg)) {
       ++I;
       continue;
@@ -133,7 +139,7 @@ std::vector<std::string> flagsOf(ArrayRef<std::string> Argv, StringRef Dir) {
   return Flags;
 }
 
-/// Appends to \p Units the commands for the C and C++ files in the compilation database
+/// Appends to \p Units the commands for the C, C++ and assembly files in the compilation database
 /// \p Path. Returns false after reporting an error.
 bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
   auto Buffer = MemoryBuffer::getFile(Path);
@@ -156,7 +162,7 @@ bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
                            "'directory' or no 'file'");
     auto Dir = Object->getString("directory");
     auto File = Object->getString("file");
-    if (!api::matches(*File, "*.c *.i") && !isCXXFile(*File))
+    if (!api::matches(*File, "*.c *.i") && !isOtherLanguage(*File))
       continue;
     std::vector<std::string> Argv;
     if (const json::Array *List = Object->getArray("arguments")) {
@@ -178,7 +184,8 @@ bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
     U.Flags = flagsOf(Words, *Dir);
     if (const auto Output = selectFlags(Words, "-o"); !Output.empty())
       U.Output = absolutePath(Output.back(), *Dir);
-    Units.push_back(std::move(U));
+    if (!api::matches(U.Output, "*.pch *.gch"))
+      Units.push_back(std::move(U));
   }
   return true;
 }
@@ -195,6 +202,8 @@ bool hasBuildAsInput(const Compilation &Source) {
 bool isCXXFile(StringRef File) {
   return api::matches(File, "*.cc *.cpp *.cxx *.C");
 }
+
+bool isAssemblyFile(StringRef File) { return api::matches(File, "*.s *.S"); }
 
 std::vector<std::string> splitCommandLine(StringRef Line, StringRef Dir) {
   std::vector<std::string> Words;
@@ -243,7 +252,7 @@ bool filesOfBuild(const Compilation &Source, std::vector<std::string> &Files) {
     return Commands;
   Files.clear();
   for (const CompileCommand &C : *Commands)
-    if (!isCXXFile(C.File))
+    if (!isOtherLanguage(C.File))
       Files.push_back(C.File);
   return !Files.empty() || reportFailure("'" + Path + "' lists no C files");
 }
@@ -262,7 +271,7 @@ bool useCompileCommands(Compilation &Source) {
     const std::string Full = absolutePath(File, "");
     std::optional<CompileCommand> Found;
     for (const CompileCommand &Listed : Units) {
-      if (Listed.File != Full || isCXXFile(Full))
+      if (Listed.File != Full || isOtherLanguage(Full))
         continue;
       CompileCommand U = Listed;
       if (!translateForClang(clangPath(Source.Clang), U))

@@ -23,6 +23,12 @@ struct CompileCommand {
 };
 
 bool isCXXFile(llvm::StringRef File);
+bool isAssemblyFile(llvm::StringRef File);
+
+/// Returns true for the files that are compiled and linked, but not checked.
+inline bool isOtherLanguage(llvm::StringRef File) {
+  return isCXXFile(File) || isAssemblyFile(File);
+}
 
 /// Returns the words of a shell command that runs in \p Dir, with its response
 /// files expanded.

@@ -23,6 +23,15 @@ static void find_changed_blocks(void) {
   }
 }
 
+/* Returns true if the latest execution has entered a changed function. */
+static int reaches_change(void) {
+  for (int level = CampaignChangedFunction; level <= CampaignChangedLine; level++)
+    for (unsigned i = 0; i < favored[level].block_count; i++)
+      if (__start___sancov_cntrs[favored[level].blocks[i]])
+        return 1;
+  return 0;
+}
+
 /* Inputs are shared by many blocks, and are never freed. Each is smaller than its predecessor. */
 static void update_favored(const uint8_t *data, size_t size) {
   const uint8_t *copy = NULL;

@@ -13,6 +13,8 @@ struct fault {
   enum fault_kind kind;
   uint64_t site;
   const struct tv_step *step;
+  unsigned region; /* Tells apart the red zones of global variables, which a reproducer arranges
+                      differently. */
 };
 
 enum { MAX_FAULTS = 16, MAX_FRAMES = 48 };
@@ -99,7 +101,7 @@ static void add_fault(enum fault_kind kind, uintptr_t code) {
   if (outcome.is_abandoned || has_fault(site))
     return;
   outcome.count -= outcome.count == MAX_FAULTS;
-  outcome.faults[outcome.count++] = (struct fault){kind, site, tv_current->step};
+  outcome.faults[outcome.count++] = (struct fault){kind, site, tv_current->step, 0};
 }
 
 static _Noreturn void abandon_at(uintptr_t stack) {
@@ -139,6 +141,9 @@ static int is_misuse(uintptr_t address) {
 static _Noreturn void invalid_access(uintptr_t address, uintptr_t site) {
   if (!is_misuse(address))
     add_fault(MEMORY, site);
+  extern char _end[];
+  if (outcome.count && address < (uintptr_t)_end)
+    outcome.faults[outcome.count - 1].region = address / 64 % 8;
   abandon();
 }
 

@@ -186,10 +186,10 @@ static int is_new(const struct tv_sequence *sequence, struct fault fault) {
   int fails_allocation = 0;
   for (unsigned i = 0; i < sequence->count; i++)
     fails_allocation |= sequence->calls[i].failing_allocation != 0;
-  const uint64_t key = mix(fault.site, fails_allocation);
+  const uint64_t key = mix(fault.site, fails_allocation + 2 * reaches_change());
   const int is_expensive = fault.kind == HANG || fault.kind == STACK;
   const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 14);
-  return claim(mix(mix(key, age), (uintptr_t)fault.step)) &&
+  return claim(mix(mix(key, age), (uintptr_t)fault.step + fault.region)) &&
          claim_one_of(mix(key, is_expensive ? 0 : age), is_expensive ? 1 : 3);
 }
 
@@ -203,7 +203,10 @@ static void write_trace(const struct tv_sequence *sequence, struct fault fault, 
   if (!(trace = file))
     return;
   TV_TRACE("fault %s %llx %u", fault_names[fault.kind], (unsigned long long)fault.site, chosen);
+  memset(__start___sancov_cntrs, 0, block_count);
   execute(sequence, NORMAL_LIMIT);
+  if (reaches_change())
+    TV_TRACE("changed");
   TV_TRACE("end");
   fclose(trace);
   trace = NULL;
