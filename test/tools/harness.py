@@ -188,7 +188,7 @@ def csmith(seed, folder, *flags):
     return path
 
 
-def check_all(items, check, args):
+def check_all(items, check, args, may_skip=True):
     """Calls check(item, folder) for each item in a separate directory, prints the failures and a summary, and
     returns an exit status."""
 
@@ -199,7 +199,7 @@ def check_all(items, check, args):
                 check(item, folder)
                 return item, "passed", ""
             except Skip as why:
-                return item, "skipped", str(why)
+                return item, "skipped" if may_skip else "failed", str(why)
             except Fail as why:
                 if args.keep:
                     place = args.keep / re.sub(r"\W+", "-", str(item)).strip("-")

@@ -65,6 +65,8 @@ def observe(tools, source, sanitizer, folder, seconds, text="", flags=()):
     done = run_sandboxed(program, seconds, text)
     if done is None:
         return "timeout"
+    if done.err.startswith("bwrap:"):
+        raise harness.Fail(done.err)
     for pattern, violated in REPORTS:
         if re.search(pattern, done.err[:20000]):
             return violated
