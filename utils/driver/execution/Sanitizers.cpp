@@ -40,7 +40,8 @@ static StringRef flagsFor(Sanitize Purpose) {
   case Sanitize::Coverage:
     return "-fsanitize=fuzzer-no-link";
   case Sanitize::AllBlocks:
-    return "-fsanitize=fuzzer-no-link -fsanitize-coverage=no-prune";
+    return "-fsanitize=fuzzer-no-link -fsanitize-coverage=no-prune "
+           "-fno-sanitize-coverage=indirect-calls";
   case Sanitize::NoComparisons:
     return "-fno-sanitize-coverage=trace-cmp";
   case Sanitize::Preemption:

@@ -40,6 +40,17 @@ static uint64_t tv_mutate_number(uint64_t number) {
   }
 }
 
+/* Returns a value near an end of the signed or unsigned range of an integer of that size. */
+static uint64_t tv_boundary(unsigned bytes) {
+  const uint64_t distance = tv_random(2) * tv_random(16);
+  return (tv_random(3) ? 0 : (uint64_t)1 << (8 * bytes - 1)) +
+         (tv_random(2) ? distance : ~distance);
+}
+
+static void tv_store_integer(uint8_t *at, uint64_t value, unsigned bytes, int is_big_endian) {
+  tv_write_number(at, is_big_endian ? __builtin_bswap64(value) >> (64 - 8 * bytes) : value, bytes);
+}
+
 static void tv_mutate_pump(struct tv_field *field) {
   if (TV_PUMP_COPIES(field->number) && tv_random(2)) {
     const size_t copies =
@@ -83,7 +94,9 @@ static void tv_unpack(struct tv_field *field, uint8_t out[TV_MAX_DATA]) {
     field->number = 0;
   }
   field->size += extra;
-  for (size_t i = 0; i < field->size; i++)
+  if (!extra && field->size)
+    memmove(out, field->data, field->size);
+  for (size_t i = 0; extra && i < field->size; i++)
     out[i] = field->data[i < start           ? i
                          : i < start + extra ? start + (i - start) % length
                                              : i - extra];
@@ -113,6 +126,13 @@ static int tv_mutate_data(struct tv_sequence *sequence) {
     field->size = tv_random(field->size);
   } else if (choice < 7 && field->size) {
     tv_mutate_pump(field);
+  } else if (choice < 19 && field->size > 16 && memchr(field->data, 0, field->size)) {
+    /* A binary format has lengths and offsets, which an insertion would invalidate. */
+    const unsigned bytes = 1 << tv_random(3 + tv_random(2));
+    tv_unpack(field, data);
+    tv_store_integer(data + tv_random(field->size - bytes + 1), tv_boundary(bytes), bytes,
+                     tv_random(2));
+    field->data = data;
   } else {
     data[0] = 'a';
     tv_unpack(field, data);

@@ -18,6 +18,8 @@ static void find_changed_blocks(void) {
     for (size_t i = 0; i < block_count; i++)
       if (campaign->Proximity[i] == level)
         f->blocks[f->block_count++] = i;
+    for (unsigned i = 0; level > CampaignChangedFile && i < f->block_count; i++)
+      is_changed_code[__start___sancov_pcs[f->blocks[i]].address / CODE_CHUNK % CODE_CHUNKS] = 1;
     f->inputs = calloc(f->block_count * COUNT_CLASSES, sizeof *f->inputs);
     f->reached = calloc(f->block_count * COUNT_CLASSES, sizeof *f->reached);
   }

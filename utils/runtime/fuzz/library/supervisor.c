@@ -51,6 +51,7 @@ static void enqueue_sweep(const uint8_t *data, size_t size);
 
 #include "faults.h"
 
+#include "comparisons.h"
 #include "directed.h"
 #include "environment.h"
 #include "sweep.h"
@@ -118,6 +119,7 @@ static void execute(const struct tv_sequence *sequence, unsigned limit) {
   start_tick = ticks;
   tick_limit = mode >= CampaignFuzzTargets && limit < LONG_LIMIT ? limit * ENTRY_FACTOR : limit;
   choices_until_yes = chosen;
+  forget_comparisons();
   tv_in_execution = 1;
   if (!_setjmp(recovery)) {
     if (mode < CampaignFuzzTargets)
@@ -395,9 +397,11 @@ static void wait_for_turn(void) {
 
 static uint64_t hash_input(const uint8_t *data, size_t size) {
   uint64_t hash = size;
-  for (const uint8_t *end = data + size; data < end;)
-    hash = mix(hash, tv_read_number(&data, end, 8));
-  return hash;
+  for (uint64_t word; size >= sizeof word; data += sizeof word, size -= sizeof word) {
+    __builtin_memcpy(&word, data, sizeof word);
+    hash = mix(hash, word);
+  }
+  return mix(hash, tv_read_number(&data, data + size, 8));
 }
 
 /* libFuzzer rewards higher execution counts, which any long sequence achieves. */

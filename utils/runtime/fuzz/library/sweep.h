@@ -68,6 +68,9 @@ static int vary_call(struct tv_call *call, size_t *index) {
 /* In some of the calls, replaces SEQUENCE by a pending variant and returns true. */
 static int next_variant(struct tv_sequence *sequence) {
   static struct tv_sequence variant;
+  /* Four of five mutations continue from the latest input. */
+  if (!tv_random(4) && mutate_compared(sequence))
+    return 1;
   direct_at_change(sequence);
   if (!sweep_count || tv_random(mode >= CampaignFuzzTargets ? 8 : 3))
     return 0;

@@ -1,0 +1,147 @@
+/* Mutates the part of an input that the code has compared (input-to-state correspondence;
+ * Aschermann et al., "Redqueen", NDSS 2019). The part becomes the other operand, or a boundary
+ * value.
+ *
+ * This replaces libFuzzer's tracing of integers, which is slow and searches for an operand at the
+ * width of the comparison. In unoptimized code that is at least the width of int, so libFuzzer
+ * misses the fields of one and two bytes. */
+
+enum { COMPARISON_BITS = 12, CODE_CHUNK = 256, CODE_CHUNKS = 1 << 18 };
+
+/* The latest operands at each place, by a hash of its address. */
+static struct comparison {
+  uint64_t seen, other;
+  uint32_t code, execution;
+  enum { WITH_VARIABLE, WITH_CONSTANT, WITH_CASES /* `other` points to Clang's table. */ } kind;
+} comparisons[1 << COMPARISON_BITS];
+static uint16_t compared[1 << COMPARISON_BITS]; /* The entries of the latest execution. */
+static unsigned compared_count, execution_number;
+static uint8_t is_changed_code[CODE_CHUNKS];
+
+static void forget_comparisons(void) {
+  compared_count = 0;
+  execution_number++;
+}
+
+static inline void log_comparison(const void *caller, int kind, uint64_t seen, uint64_t other) {
+  const uint32_t code = (uintptr_t)caller, index = code * 0x9e3779b1u >> (32 - COMPARISON_BITS);
+  if (comparisons[index].execution != execution_number)
+    compared[compared_count++ % (1 << COMPARISON_BITS)] = index;
+  comparisons[index] = (struct comparison){seen, other, code, execution_number, kind};
+}
+
+/* Sign extension lets a small negative operand match a narrow field. */
+#define LOG_COMPARISONS(bytes, type)                                              \
+  void __wrap___sanitizer_cov_trace_cmp##bytes(u##type a, u##type b) {            \
+    log_comparison(__builtin_return_address(0), WITH_VARIABLE, (type)a, (type)b); \
+  }                                                                               \
+  void __wrap___sanitizer_cov_trace_const_cmp##bytes(u##type a, u##type b) {      \
+    log_comparison(__builtin_return_address(0), WITH_CONSTANT, (type)b, (type)a); \
+  }
+LOG_COMPARISONS(1, int8_t)
+LOG_COMPARISONS(2, int16_t)
+LOG_COMPARISONS(4, int32_t)
+LOG_COMPARISONS(8, int64_t)
+
+/* CASES holds their count, their width, and their values. */
+void __wrap___sanitizer_cov_trace_switch(uint64_t value, const uint64_t *cases) {
+  if (cases[0])
+    log_comparison(__builtin_return_address(0), WITH_CASES, value, (uintptr_t)cases);
+}
+
+/* Prefers the comparisons that have been chosen rarely, which are usually the deep ones, and those
+ * in changed code. */
+static struct comparison pick_comparison(void) {
+  static uint32_t uses[1 << 16];
+  uint32_t *least = NULL;
+  struct comparison best = {0};
+  for (unsigned tries = 2 << tv_random(5); tries--;) {
+    const struct comparison *c =
+        &comparisons[compared[tv_random(compared_count) % (1 << COMPARISON_BITS)]];
+    uint32_t *own = &uses[c->code * 0x9e3779b1u >> 16];
+    if (is_changed_code[c->code / CODE_CHUNK % CODE_CHUNKS] && tv_random(2))
+      return *c;
+    if (!least || *own < *least)
+      least = own, best = *c;
+  }
+  *least += best.kind == WITH_CASES ? 1 : 4;
+  return best;
+}
+
+static int fits_in(uint64_t value, unsigned bytes) {
+  return bytes == 8 || value >> 8 * bytes == 0 || (int64_t)value >> (8 * bytes - 1) == -1;
+}
+
+/* Replaces one occurrence of OLD in the data of FIELD. Returns 0 if there is none. */
+static int replace_bytes(struct tv_field *field, const uint8_t *old, size_t old_size,
+                         const uint8_t *text, size_t size) {
+  static uint8_t data[TV_MAX_DATA];
+  if (field->size < old_size || field->size - old_size + size > sizeof data)
+    return 0;
+  /* libFuzzer would add the arguments of memmem() to its dictionary. */
+  const size_t places = field->size - old_size + 1;
+  for (size_t left = places, at = tv_random(places); left--; at = at + 1 < places ? at + 1 : 0) {
+    size_t same = 0;
+    while (same < old_size && field->data[at + same] == old[same])
+      same++;
+    if (same < old_size)
+      continue;
+    memcpy(data, field->data, at);
+    memcpy(data + at, text, size);
+    memcpy(data + at + size, field->data + at + old_size, field->size - at - old_size);
+    *field =
+        (struct tv_field){field->number & ~(uint64_t)0xff, data, field->size - old_size + size};
+    return 1;
+  }
+  return 0;
+}
+
+/* Replaces SEEN in the data of FIELD. A wide match is the least likely to be a coincidence. */
+static int replace_integer(struct tv_field *field, uint64_t seen, uint64_t wanted,
+                           int wants_boundary) {
+  uint8_t old[24], text[24];
+  if (!tv_random(6))
+    return replace_bytes(
+        field, old, sprintf((char *)old, "%lld", (long long)seen), text,
+        sprintf((char *)text, "%lld",
+                (long long)(wants_boundary ? tv_boundary(4 << tv_random(2)) : wanted)));
+  const unsigned first_order = tv_random(2);
+  for (unsigned bytes = 8; bytes && fits_in(seen, bytes); bytes /= 2) {
+    if (!wants_boundary && !fits_in(wanted, bytes))
+      break;
+    if (bytes > 1 && fits_in(seen, bytes / 2) && !tv_random(3))
+      continue;
+    for (unsigned order = 0; order < 2 && order < bytes; order++) {
+      tv_store_integer(old, seen, bytes, order ^ first_order);
+      tv_store_integer(text, wants_boundary ? tv_boundary(bytes) : wanted, bytes,
+                       order ^ first_order);
+      if (replace_bytes(field, old, bytes, text, bytes))
+        return 1;
+    }
+  }
+  return 0;
+}
+
+/* SEQUENCE should be the one that has just run. Returns 0 if it is unchanged. */
+static int mutate_compared(struct tv_sequence *sequence) {
+  for (unsigned tries = compared_count ? 4 : 0; tries--;) {
+    struct comparison c = pick_comparison();
+    if (c.kind == WITH_CASES)
+      c.other = ((const uint64_t *)c.other)[2 + tv_random(*(const uint64_t *)c.other)];
+    else if (c.kind == WITH_VARIABLE && tv_random(2))
+      c = (struct comparison){.seen = c.other, .other = c.seen};
+    if (c.seen == c.other || (c.kind != WITH_CASES && !tv_random(3)))
+      c.other += tv_random(2) ? 1 : -1;
+    struct tv_field *number = tv_pick_field(sequence, "i"), *data = tv_pick_field(sequence, "d");
+    /* Zero is too common to identify a field. */
+    if (!c.seen && tries && tv_random(4))
+      continue;
+    if (number && (!data || ((uint8_t)number->number == (uint8_t)c.seen && tv_random(2)))) {
+      number->number = tv_random(4) ? c.other : number->number + c.other - c.seen;
+      return 1;
+    }
+    if (data && replace_integer(data, c.seen, c.other, c.kind != WITH_CASES && !tv_random(3)))
+      return 1;
+  }
+  return 0;
+}
