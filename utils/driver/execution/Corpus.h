@@ -39,7 +39,6 @@ public:
 
   /// Copies the new inputs, and removes its copies of those that have gone.
   void update();
-  size_t size() const { return Copies.size(); }
 
 private:
   std::string From, To;

@@ -158,8 +158,7 @@ private:
     return Found;
   }
 
-  /// Mirrors the corpus to the cache until \p Final is ready, and then deletes it. That
-  /// takes seconds for a large corpus, so it cannot wait for the deadline.
+  /// Mirrors the corpus to the cache until \p Final is ready.
   void keepCorpus(const std::future<void> &Final) {
     if (Options.CorpusDir.empty())
       return;
@@ -167,18 +166,12 @@ private:
                         MaxInputBytes),
         Candidates(Build.writable("candidates"), Options.CorpusDir,
                    MaxInputBytes);
-    const size_t Seeds = listDirectory(Dir.file("seeds")).size();
     for (bool IsLast = false; !IsLast;) {
       IsLast =
           Final.wait_for(std::chrono::seconds(1)) == std::future_status::ready;
       Corpus.update();
       Candidates.update();
-      CorpusSize = Corpus.size() + Seeds;
     }
-    for (const std::string &Path :
-         {Build.writable("corpus"), Dir.file("seeds")})
-      for (const std::string &File : listDirectory(Path))
-        (void)sys::fs::remove(File);
   }
 
   /// Copies the first \p Bytes of the shared state. It is not mapped, because
@@ -204,11 +197,6 @@ private:
     Shown = std::make_unique<Activity>(
         "libfuzzer", formatv("{0:N} executions, {1} basic blocks",
                              Progress.Executions, Progress.CoveredBlocks));
-  }
-
-  /// Returns End, less the time that a slow disk needs to delete the corpus.
-  Clock::time_point endOfFuzzing() const {
-    return End - CorpusSize.load() * std::chrono::microseconds(200);
   }
 
   bool isRequested(StringRef Fault) const {
@@ -272,7 +260,7 @@ private:
         }
       }
       reportProgress();
-      Stop = Ended == Workers.size() || isOver(endOfFuzzing()) ||
+      Stop = Ended == Workers.size() || isOver(End) ||
              (isStalled() && Schedule->haveAllRun() &&
               Clock::now() >= Options.EarliestEnd);
       std::this_thread::sleep_for(std::chrono::milliseconds(Stop ? 0 : 100));
@@ -371,7 +359,6 @@ private:
   double LastDiscoverySeconds = 0;
   Clock::time_point Start, End;
   std::atomic<bool> Stop = false;
-  std::atomic<unsigned> CorpusSize = 0;
   std::vector<bool> IsQueued;
   CampaignResult Result;
   std::unique_ptr<Activity> Shown =

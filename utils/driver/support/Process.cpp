@@ -7,6 +7,7 @@
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
+#include "llvm/Support/Program.h"
 #include <cerrno>
 #include <csignal>
 #include <cstring>
@@ -222,7 +223,21 @@ bool TemporaryDirectory::createOrReport() {
 }
 
 TemporaryDirectory::~TemporaryDirectory() {
-  if (!Path.empty())
+  if (Path.empty())
+    return;
+  // Some disks need milliseconds to delete a file, and a corpus has thousands. That
+  // must not delay the result.
+  constexpr size_t MaxFiles = 500;
+  size_t Count = 0;
+  std::error_code Error;
+  for (sys::fs::recursive_directory_iterator
+           It(Path, Error, /*follow_symlinks=*/false),
+       End;
+       It != End && !Error && Count <= MaxFiles; It.increment(Error))
+    ++Count;
+  if (Count <= MaxFiles ||
+      sys::ExecuteAndWait(
+          "/bin/sh", {"sh", "-c", "rm -rf -- \"$0\" >/dev/null 2>&1 &", Path}))
     (void)sys::fs::remove_directories(Path);
 }
 
