@@ -68,6 +68,7 @@ public:
           JSON.attribute("line",
                          Place.isValid() ? int64_t(Place.getLine()) : 0);
           JSON.attribute("key", keyOf(*F, AroundHash));
+          JSON.attribute("code", keyOf(*F, 0));
           JSON.attribute("ignores", ignoresOf(*F));
           JSON.attribute("unseen", findHiddenFaults(*F));
           if (hasUnknownCallers(*F))

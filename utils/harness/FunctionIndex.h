@@ -15,6 +15,7 @@ namespace transver {
 ///
 ///   name, file, line   its name and location
 ///   key                a hash of its reachable code and of all declarations
+///   code               a hash of its reachable code alone
 ///   ignores            its suppressions
 ///   unseen             the faults that its LLVM IR hides (HiddenFaults.h)
 ///   conventions        only if it is public: see ParameterConventions.h

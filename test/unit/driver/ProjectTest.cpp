@@ -49,8 +49,9 @@ TEST(Samples, DecodesOnlyUuencodedFiles) {
 }
 
 TEST(Change, AnAddedLineIsNoFileName) {
-  const auto Files = parseDiff(
-      "diff --git a a\n+++ a\n@@ -1 +1 @@\n+++ i;\n@@ -8,2 +7,0 @@\n");
+  const auto Files =
+      parseDiff("diff --git a a\n+++ a\n@@ -1 +1 @@\n+++ i;\n@@ -8,2 +7,0 @@\n")
+          .Files;
   ASSERT_EQ(Files.size(), 1u);
   EXPECT_EQ(Files.at("a").at(1).First, 7u);
   EXPECT_EQ(Files.at("a").at(1).Last, 8u);

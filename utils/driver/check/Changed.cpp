@@ -8,6 +8,7 @@
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
 #include "harness/api/Names.h"
+#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -62,6 +63,14 @@ static bool hasChangedDeclarations(const ListedUnit &U,
   return Reviewed.touches(projectFileOf(U.Source));
 }
 
+static bool isDocument(StringRef Path) {
+  return api::matches(Path, ".* doc/* docs/* *.md *.rst *.png *.svg *.1 *.3") ||
+         api::matches(
+             sys::path::filename(Path).rsplit(".txt").first.lower(),
+             "readme license copying news authors credits todo changes "
+             "changelog release*notes");
+}
+
 /// Returns true if a changed file may act on \p All although none of their units
 /// reads it: a table, vendored code, a generator's input, or the build itself.
 static bool hasIndirectEffects(ArrayRef<CheckedFunction> All,
@@ -75,10 +84,7 @@ static bool hasIndirectEffects(ArrayRef<CheckedFunction> All,
   return any_of(Reviewed.Changed, [&](const auto &File) {
     const std::string Name = relativeTo(Reviewed.NewDir, File.first);
     return !Read.count(File.second.data()) && !isTestName(Name) &&
-           (api::matches(Name, "*CMakeLists.txt") ||
-            !api::matches(Name, ".* doc/* docs/* *.md *.txt *.rst *.html *.png "
-                                "*.svg *.1 *.3 *README* *LICENSE* *COPYING* "
-                                "*NEWS* *AUTHORS* *CHANGE* *Change*"));
+           !isDocument(Name);
   });
 }
 

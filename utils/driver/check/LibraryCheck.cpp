@@ -150,8 +150,7 @@ private:
         printLibraryBug(resultOf(Bug));
     }
     if (!Doubtful.empty())
-      outs() << countOf(Doubtful.size(), "possible bug")
-             << " with unusual calls or slow inputs, in "
+      outs() << countOf(Doubtful.size(), "possible bug") << " in "
              << abbreviateList(Doubtful) << "; see --list warnings\n";
     if (!Old.empty())
       outs() << countOf(Old.size(), "bug") << " that " << Options.Reviewed->Base

@@ -8,8 +8,10 @@
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
+#include "llvm/ADT/StringSet.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
+#include <set>
 
 using namespace llvm;
 
@@ -24,8 +26,12 @@ const json::Object *ListedUnit::function(StringRef Name) const {
 
 std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
   std::vector<CheckedFunction> All;
-  std::map<std::tuple<std::string, unsigned, std::string>, std::string> Seen;
-  for (const ListedUnit &U : Units)
+  std::set<std::tuple<std::string, unsigned, std::string>> Seen;
+  StringMap<StringSet<>> KeysOfFile;
+  StringMap<unsigned> Variants;
+  for (const ListedUnit &U : Units) {
+    const std::string &File = U.Source.Files[0],
+                      Variant = utostr(Variants[File]++);
     for (const json::Object *O : objectsOf(U.List, "functions")) {
       CheckedFunction F;
       F.Name = textOf(*O, "name");
@@ -36,13 +42,14 @@ std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
       F.Listed = O;
       for (const json::Value &Index : *O->getArray("reaches"))
         F.Reaches.push_back(&U.Bodies[*Index.getAsInteger()]);
-      // A source file is listed again for other values of its macros.
-      const bool IsOwn = F.File == U.Source.Files[0];
-      const auto [It, IsNew] =
-          Seen.insert({{F.Reaches[0]->RealFile, F.Line, F.Name}, F.Key});
-      if (IsNew || (IsOwn && It->second != F.Key))
+      // The key of a header's function differs in each unit that includes it.
+      if (KeysOfFile[File].insert(F.Key).second &&
+          Seen.insert({F.Reaches[0]->RealFile, F.Line,
+                       textOf(*O, "code") + Variant})
+              .second)
         All.push_back(std::move(F));
     }
+  }
   return All;
 }
 

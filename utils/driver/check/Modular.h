@@ -102,7 +102,7 @@ struct CheckedFunction : TargetResult {
 };
 
 /// Returns the functions defined in \p Units. A function in a header is listed
-/// only once, even if several units include it.
+/// again only if its code differs, or for another variant of a unit.
 std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units);
 
 /// Returns true if \p Request selects the `preconditions` engine, and that engine

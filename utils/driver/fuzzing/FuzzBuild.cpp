@@ -384,7 +384,7 @@ CompilerResult FuzzBuild::linkFuzzer() {
       "-Wl,--no-whole-archive"};
   if (hasHangDetector())
     append_range(Flags, hangLinkerFlags());
-  append_range(Flags, objectsOf("", {}));
+  append_range(Flags, objectsOf(L.unitsFor(), {}));
   for (const auto &[Entry, Own] : L.EntryUnits)
     for (const size_t I : Own)
       Flags.push_back(objectOf(I) + Entry + ".o");
@@ -467,7 +467,7 @@ Error FuzzBuild::buildFuzzer() {
   return errorOf(linkFuzzer());
 }
 
-std::vector<std::string> FuzzBuild::objectsOf(const std::string &Entry,
+std::vector<std::string> FuzzBuild::objectsOf(ArrayRef<size_t> Units,
                                               const Variant &Code) const {
   std::vector<std::string> Objects;
   std::vector<std::pair<Compilation, std::string>> Missing;
@@ -477,10 +477,11 @@ std::vector<std::string> FuzzBuild::objectsOf(const std::string &Entry,
         Old && !sys::fs::exists(Objects.emplace_back(Object)))
       Missing.emplace_back(*Old, Object);
   };
-  for (const size_t I : L.unitsFor(Entry)) {
+  for (const size_t I : Units) {
     const Compilation &Source = L.Units[I].Source;
     const std::vector<std::string> &Inputs = Compiled[I].Inputs;
-    if (Code.BaseOf && (Inputs.empty() || Code.BaseOf->touches(Inputs)))
+    if (Code.BaseOf && (Inputs.empty() || Code.BaseOf->touches(Inputs) ||
+                        Code.BaseOf->changesFlagsOf(Source)))
       AddOld(Source, objectOf(I) + "-base.o");
     else if (!Code.PlainFile.empty() &&
              any_of(Inputs, [&](const std::string &File) {
@@ -508,7 +509,8 @@ std::vector<std::string> FuzzBuild::objectsOf(const std::string &Entry,
 
 Error FuzzBuild::buildReproducer(const FaultCandidate &Candidate,
                                  bool ReportsHangs, const Variant &Code) {
-  std::vector<std::string> Objects = objectsOf(Candidate.Entry, Code);
+  std::vector<std::string> Objects =
+      objectsOf(L.unitsFor(Candidate.Entry), Code);
   Compilation Client = {{reproducer() + ".c"}, L.clientFlags(), "", ""};
   if (const std::error_code Failure = writeWholeFile(
           Client.Files[0],
@@ -531,8 +533,10 @@ Error FuzzBuild::buildReproducer(const FaultCandidate &Candidate,
   Objects.insert(Candidate.Entry.empty() ? Objects.end() : Objects.begin(),
                  Client.Files[0]);
   append_range(Flags, Objects);
-  for (const size_t I : L.hostUnitsFor(Candidate.Entry))
-    Flags.push_back(objectOf(I));
+  for (const std::string &Object :
+       objectsOf(L.hostUnitsFor(Candidate.Entry), Code))
+    if (!is_contained(Objects, Object))
+      Flags.push_back(Object);
   // The automaton takes the addresses of inline functions.
   Flags.push_back("-Wl,--unresolved-symbols=ignore-all");
   append_range(Flags, Candidate.LinkFlags);

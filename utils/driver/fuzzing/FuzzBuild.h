@@ -84,7 +84,7 @@ private:
   CompilerResult linkFuzzer();
   void removeUnlinkableSteps(const llvm::StringSet<> &Undefined);
   llvm::Error errorOf(const CompilerResult &Result) const;
-  std::vector<std::string> objectsOf(const std::string &Entry,
+  std::vector<std::string> objectsOf(llvm::ArrayRef<size_t> Units,
                                      const Variant &Code) const;
   std::vector<std::string> instrumentationFlags() const;
   std::vector<std::string> linkFlags() const;

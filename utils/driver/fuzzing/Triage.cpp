@@ -196,9 +196,14 @@ Triage::runReproducer(const FaultCandidate &Candidate,
                 "TRANSVER_OPTIONS=symbolizer="},
                {std::min(Build.deadline(), after(30))}, "reproducer.out")
           .second;
-  if (isOver(Build.deadline()) || !StringRef(Log).contains(EndOfLog) ||
+  if (isOver(Build.deadline()) ||
       StringRef(Log).contains("symbol lookup error"))
     return {};
+  if (!StringRef(Log).contains(EndOfLog)) {
+    Problems.insert(
+        "a reproducer did not run to its end; the disk may be full");
+    return {};
+  }
   return Log;
 }
 

@@ -20,25 +20,60 @@ static bool isSourceFile(StringRef File) {
                             "*.hpp *.s *.S *.transver");
 }
 
-std::map<std::string, std::vector<Lines>> parseDiff(StringRef Diff) {
-  std::map<std::string, std::vector<Lines>> Files;
-  std::vector<Lines> *Current = nullptr;
+std::vector<std::string> Patch::oldFlags(ArrayRef<std::string> Flags) const {
+  std::vector<std::string> Old;
+  for (const std::string &Flag : Flags) {
+    StringRef Macro = Flag;
+    if (!Macro.consume_front("-D") || !AddedMacros.count(Macro.str()) ||
+        AddedMacros.at(Macro.str()) <= 0) {
+      Old.push_back(Flag);
+      continue;
+    }
+    for (const auto &[Other, Count] : AddedMacros)
+      if (Count < 0 &&
+          StringRef(Other).split('=').first == Macro.split('=').first)
+        Old.push_back("-D" + Other);
+  }
+  return Old;
+}
+
+Patch parseDiff(StringRef Diff) {
+  Patch P;
+  StringRef File, OldName;
   for (StringRef Row : split(Diff, '\n')) {
     if (Row.consume_front("diff ")) {
-      Current = nullptr;
-    } else if (!Current && Row.consume_front("+++ ")) {
-      Current = &Files[Row.rtrim().str()];
-    } else if (Current && Row.consume_front("@@ ")) { // @@ -12,2 +13,0 @@
+      File = "";
+    } else if (Row.consume_front("rename from ")) {
+      OldName = Row;
+    } else if (Row.consume_front("rename to ")) {
+      P.OldNames[Row] = OldName.str();
+      // Its includes may now find other headers.
+      P.Files[Row.str()].emplace_back();
+    } else if (File.empty()) {
+      File = Row.consume_front("+++ ") ? Row.rtrim() : "";
+    } else if (Row.consume_front("@@ ")) { // @@ -12,2 +13,0 @@
       StringRef New = Row.split('+').second;
       unsigned First = 0, Count = 1;
       (void)New.consumeInteger(10, First);
       if (New.consume_front(","))
         (void)New.consumeInteger(10, Count);
-      Current->push_back({First, Count ? First + Count - 1 : First + 1});
+      P.Files[File.str()].push_back(
+          {First, Count ? First + Count - 1 : First + 1});
+    } else if (const int Sign =
+                   Row.consume_front("+") ? 1 : -Row.consume_front("-")) {
+      P.AddedLines[withoutBlanks(Row)] += Sign;
+      SmallVector<StringRef> Words;
+      if (api::matches(
+              File, "*CMakeLists.txt *.cmake *akefile* *.mk *meson.build *.ac"))
+        SplitString(Row.split('#').first, Words, " \t\r()[],;'\"");
+      for (StringRef Word : Words)
+        if (Word.consume_front("-D") || Word.contains('=') ||
+            Row.contains_insensitive("definitions"))
+          P.AddedMacros[Word.str()] += Sign;
     }
   }
-  Files.erase("/dev/null");
-  return Files;
+  P.Files.erase("/dev/null");
+  return P;
 }
 
 Compilation relocate(Compilation Source,
@@ -109,30 +144,16 @@ bool Change::read(StringRef Dir, StringRef Commit) {
   if (!git({"diff", "--unified=0", "--no-color", "--no-ext-diff",
             "--no-textconv", "--text", "--no-prefix", Against, "--"}))
     return Fail();
-  auto Files = parseDiff(Output);
-  StringRef OldName;
-  for (StringRef Row : split(Output, '\n')) {
-    if (Row.consume_front("+")) {
-      ++AddedLines[withoutBlanks(Row)];
-    } else if (Row.consume_front("-")) {
-      --AddedLines[withoutBlanks(Row)];
-    } else if (Row.consume_front("rename from ")) {
-      OldName = Row;
-    } else if (Row.consume_front("rename to ")) {
-      OldNames[Row] = OldName.str();
-      Files[Row.str()]
-          .emplace_back(); // Its includes may now find other headers.
-    }
-  }
+  Diff = parseDiff(Output);
   Sources = listSources({"ls-files", "-t"});
   if (Commit.empty() && !listSources({"diff", "--name-only"}).empty()) {
     NewDir = realPath(Temporary.path()) + "/index";
     if (!makeSnapshot(NewDir, {}))
       return Fail();
   }
-  for (auto &[File, Parts] : Files)
+  for (const auto &[File, Parts] : Diff.Files)
     if (!Commit.empty() || isSourceFile(File))
-      Changed[realPath(NewDir + "/" + File)] = std::move(Parts);
+      Changed[realPath(NewDir + "/" + File)] = Parts;
   for (const std::string &File :
        listSources({"diff", "--name-only", "--diff-filter=D", Against, "--"}))
     if (sys::path::extension(File) == ".c")
@@ -154,7 +175,7 @@ bool Change::isGenerated(StringRef File) const {
 }
 
 int Change::timesAdded(StringRef Line) const {
-  return AddedLines.lookup(withoutBlanks(Line));
+  return Diff.AddedLines.lookup(withoutBlanks(Line));
 }
 
 bool Change::touches(ArrayRef<std::string> Files) const {
@@ -226,10 +247,12 @@ std::optional<Compilation> Change::inBase(const Compilation &Source) {
   Compilation Old = relocate(Source, [&](StringRef Path) {
     const std::string Real = realPath(Path), Name = relativeTo(NewDir, Real);
     return Real == NewDir ? baseDir()
-           : Name == Real ? Real
-                          : baseDir() + "/" +
-                                (OldNames.count(Name) ? OldNames[Name] : Name);
+           : Name == Real
+               ? Real
+               : baseDir() + "/" +
+                     (Diff.OldNames.count(Name) ? Diff.OldNames[Name] : Name);
   });
+  Old.ClangFlags = Diff.oldFlags(Old.ClangFlags);
   Old.ClangFlags.push_back("-ivfsoverlay" + Temporary.file("overlay"));
   if (!*HasBase || !sys::fs::exists(Old.Files[0]))
     return std::nullopt;

@@ -26,9 +26,23 @@ struct Lines {
   }
 };
 
-/// Returns the new lines of each file in the output of `git diff --unified=0
-/// --no-prefix`. A deletion counts for the two lines around it.
-std::map<std::string, std::vector<Lines>> parseDiff(llvm::StringRef Diff);
+/// The contents of a patch. Paths are relative to the work tree.
+struct Patch {
+  /// The new lines of each file. A deletion counts for the two lines around it.
+  std::map<std::string, std::vector<Lines>> Files;
+  llvm::StringMap<std::string> OldNames; ///< Of renamed files.
+  /// How much more often each line, without its blanks, is added than removed.
+  llvm::StringMap<int> AddedLines;
+  /// The same for each `NAME` and `NAME=VALUE` in the files that describe the build.
+  std::map<std::string, int> AddedMacros;
+
+  /// Returns \p Flags without the macros that the patch adds to the build, and with
+  /// the old values of those that it changes.
+  std::vector<std::string> oldFlags(llvm::ArrayRef<std::string> Flags) const;
+};
+
+/// Parses the output of `git diff --unified=0 --no-prefix`.
+Patch parseDiff(llvm::StringRef Diff);
 
 /// Applies \p Move to the file of \p Source and to the paths of its headers.
 Compilation relocate(Compilation Source,
@@ -43,12 +57,17 @@ public:
 
   /// Returns true if one of \p Files is changed or new.
   bool touches(llvm::ArrayRef<std::string> Files) const;
+  /// Returns true if \p Source seems to have had other macros in the base commit.
+  bool changesFlagsOf(const Compilation &Source) const {
+    return Diff.oldFlags(Source.ClangFlags) != Source.ClangFlags;
+  }
   /// Returns the changed lines of \p File.
   llvm::ArrayRef<Lines> linesOf(llvm::StringRef File) const;
 
   /// Returns how much more often the text \p Line is added than removed, in all files.
   int timesAdded(llvm::StringRef Line) const;
-  /// Returns true if git does not have \p File, so that its old version is unknown.
+  /// Returns true if \p File is not a C source in git, such as a generator's input or
+  /// output. Its old version is not compiled.
   bool isGenerated(llvm::StringRef File) const;
 
   /// Returns \p Source as it was in the base commit, or nothing if its file is new.
@@ -81,9 +100,7 @@ private:
   TemporaryDirectory Temporary;
   std::string Output; ///< Of the latest git command.
   std::string BaseCommit;
-  llvm::StringMap<std::string>
-      OldNames; ///< Of renamed files; relative to Root.
-  llvm::StringMap<int> AddedLines;
+  Patch Diff;
   std::optional<bool> HasBase;
 };
 

@@ -32,13 +32,16 @@ bool isVendoredPath(StringRef Path) {
 }
 
 /// Returns the macros that may select a variant of a library, such as `-DWIDTH=16`.
-/// Static and shared builds differ in macros that are only switched on.
+/// Those that tell a static from a shared build do not count, nor do strings.
 std::set<std::string> variantMacros(const Compilation &Source) {
   std::set<std::string> Macros;
-  for (const std::string &Flag : selectFlags(Source.ClangFlags, "-D*=*"))
-    if (const StringRef Value = StringRef(Flag).split('=').second;
-        !Value.empty() && Value != "1" &&
-        all_of(Value, [](char C) { return isAlnum(C) || C == '_'; }))
+  for (const std::string &Flag : selectFlags(Source.ClangFlags, "-D*"))
+    if (const auto [Name, Value] = StringRef(Flag).split('=');
+        Value.empty() || Value == "1"
+            ? !api::matches(
+                  Name, "*SHARED* *STATIC* *DYNAMIC* *DLL* *PIC *PIE *EXPORT* "
+                        "*BUILD* *HIDDEN* *VISIB*")
+            : !Value.contains('"') && !Value.contains("__attribute"))
       Macros.insert(Flag);
   return Macros;
 }
