@@ -15,6 +15,7 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
+#include <cmath>
 #include <fcntl.h>
 #include <future>
 #include <thread>
@@ -62,6 +63,11 @@ public:
         End, Options.HardDeadline -
                  std::min<Clock::duration>(std::chrono::seconds(1),
                                            (Options.HardDeadline - Start) / 3));
+    ProgramSeeds = std::async(std::launch::async, [&] {
+      writeEntrySeeds(L, api::EntryKind::Program, Samples, findCommandLines(),
+                      Dir.file("program-seeds"));
+      SearchSeconds = secondsSince(Start);
+    });
     std::vector<std::string> Logs(Schedule->size());
     std::thread Workers([&] { runWorkers(Logs); });
     std::promise<void> CorpusIsFinal;
@@ -73,6 +79,7 @@ public:
       std::this_thread::sleep_for(std::chrono::milliseconds(50));
     }
     Workers.join();
+    ProgramSeeds.wait();
     CorpusIsFinal.set_value();
     Result.Seconds = secondsSince(Start);
     Result.Executions = readState().Executions;
@@ -102,7 +109,7 @@ private:
                                const BlockLines &Blocks) {
     for (const std::string &Path :
          {Build.writable("corpus"), Build.writable("candidates"),
-          Dir.file("seeds")})
+          Dir.file("seeds"), Dir.file("program-seeds")})
       if (const std::error_code Failure = sys::fs::create_directories(Path))
         return Failure;
     const auto State = std::make_unique<CampaignState>();
@@ -115,8 +122,9 @@ private:
             Build.writable("state"),
             {reinterpret_cast<const char *>(State.get()), sizeof *State}))
       return Failure;
-    const std::vector<SampleInput> Samples = collectEntrySamples(Request, L);
-    writeEntrySeeds(L, Samples, findCommandLines(Samples), Dir.file("seeds"));
+    Samples = collectEntrySamples(Request, L);
+    writeEntrySeeds(L, api::EntryKind::FuzzTarget, Samples, {},
+                    Dir.file("seeds"));
     writeLibrarySeeds(Request, L, Dir.file("seeds"));
     if (!Options.CorpusDir.empty()) {
       keepNewestEntries(Options.CorpusDir, MaxKeptInputs);
@@ -126,7 +134,7 @@ private:
   }
 
   /// Returns the arguments with which each program reads its input, by step.
-  StringMap<std::string> findCommandLines(ArrayRef<SampleInput> Samples) const {
+  StringMap<std::string> findCommandLines() const {
     StringMap<std::string> Found;
     std::mutex Lock;
     const Clock::time_point Latest = after(secondsLeft(Options.Within) / 4);
@@ -148,7 +156,8 @@ private:
              "TRANSVER_PROBES=" + Dir.file(S.Name)});
         Line = readRegularFile(Build.writable("candidates/") + Twine(I) +
                                ".arguments");
-        if (!isOver(Latest) && (Search.first.exitedWith(0) || !Line->empty()))
+        if (!isOver(Latest) && !Stop &&
+            (Search.first.exitedWith(0) || !Line->empty()))
           writeCache(Key, *Line);
       }
       const std::lock_guard<std::mutex> Held(Lock);
@@ -262,6 +271,7 @@ private:
       reportProgress();
       Stop = Ended == Workers.size() || isOver(End) ||
              (isStalled() && Schedule->haveAllRun() &&
+              secondsSince(Start) > 3 * SearchSeconds &&
               Clock::now() >= Options.EarliestEnd);
       std::this_thread::sleep_for(std::chrono::milliseconds(Stop ? 0 : 100));
       Schedule->advance(readState(),
@@ -279,6 +289,10 @@ private:
     LibFuzzerRun Run = {Build.fuzzer(),
                         {Build.writable("corpus"), Dir.file("seeds")},
                         MaxInputBytes};
+    if (Schedule->modeOf(Index) == CampaignPrograms) {
+      ProgramSeeds.wait();
+      Run.Corpora.push_back(Dir.file("program-seeds"));
+    }
     if (IsLimited)
       Run.Runs = Work.Runs / Schedule->size() + 1;
     Run.Seed = Work.Seed * Schedule->size() + Index;
@@ -355,6 +369,10 @@ private:
   FuzzBuild Build;
   Triage Faults;
   std::optional<WorkerSchedule> Schedule;
+  std::vector<SampleInput> Samples;
+  /// Only the fuzzers of programs wait for the search for command lines.
+  std::shared_future<void> ProgramSeeds;
+  std::atomic<double> SearchSeconds = HUGE_VAL;
   uint64_t LastDiscovery = 0;
   double LastDiscoverySeconds = 0;
   Clock::time_point Start, End;

@@ -121,6 +121,17 @@ bool isOfOtherClass(const api::Harness &H, const api::Step *Producer,
   return Destructors > 1 && Required != ClassOf(*Producer);
 }
 
+bool isParserInput(const api::Step &S, const api::Draw &D) {
+  // Bytes without a length may have a fixed size that only a comment states.
+  const bool MayHaveFixedSize =
+      StringRef(D.Initializer).contains("tv_string") &&
+      !StringRef(D.Spelling).contains_insensitive("char");
+  return (S.IsParser || S.Function.empty() ||
+          api::mentions(S.Function, "parse* decode load read scan from")) &&
+         D.Field == 'd' && !MayHaveFixedSize &&
+         !api::mentions(D.Name, "version ver");
+}
+
 class TraceReader {
 public:
   TraceReader(StringRef Trace, const api::Harness &H) : Rest(Trace), H(H) {}
@@ -211,6 +222,9 @@ private:
                                   Bytes.size())
                               .str();
       Result.HasData |= D.Field == 'd';
+      if (isParserInput(*Previous, D))
+        Result.ParsedBytes =
+            std::max<size_t>(Result.ParsedBytes, Bytes.size() + number(3));
       if (!Result.Entry.empty() && &D == Previous->Draws.data()) {
         Result.Input = Bytes.take_front(number(1)).str();
         for (int64_t I = 0; I < std::min<int64_t>(number(3), 1 << 22) &&

@@ -42,6 +42,8 @@ struct FaultCandidate {
   std::string Derivation;
   bool ReachesChange = false;
   bool HasData = false; ///< It passes a nonempty input.
+  /// The size of its longest input that is sure to be data for a parser.
+  size_t ParsedBytes = 0;
   /// Identifies the first parameter that gets a huge or negative number, if
   /// any.
   std::string ExtremeArgument;

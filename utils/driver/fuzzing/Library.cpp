@@ -146,6 +146,11 @@ private:
     erase_if(L.Units,
              [](const ProjectUnit &U) { return U.Role >= UnitRole::Test; });
     L.Interface = api::link(std::move(Descriptions));
+    constexpr size_t MaxSmallLines = 15000;
+    size_t Lines = 0;
+    for (const size_t I : L.unitsFor())
+      Lines += StringRef(readTrustedFile(L.Units[I].file())).count('\n');
+    L.IsLarge = Lines > MaxSmallLines;
     L.Interface.InstalledHeaders = P.InstalledHeaders;
     // The array of such a struct is declared with a token length.
     L.HasExactArrays = none_of(L.Interface.Records, [](const api::Record &R) {

@@ -174,41 +174,41 @@ void writeProbes(const Library &L, const std::string &Entry,
   }
 }
 
-void writeEntrySeeds(const Library &L, ArrayRef<SampleInput> Samples,
+void writeEntrySeeds(const Library &L, api::EntryKind Kind,
+                     ArrayRef<SampleInput> Samples,
                      const StringMap<std::string> &CommandLines,
                      StringRef Dir) {
   StringMap<unsigned> WordCounts;
-  std::map<api::EntryKind, std::vector<const api::Step *>> Entries;
+  std::vector<const api::Step *> Steps;
   for (const api::Step &S : L.Harness.Steps)
-    if (S.Entry != api::EntryKind::None) {
+    if (S.Entry == Kind) {
       for (const std::string &Word : api::wordsOf(S.Function))
         ++WordCounts[Word];
       writeCorpusFile(Dir, encodeCalls(&S, "@@"));
       if (S.Entry == api::EntryKind::FuzzTarget || CommandLines.count(S.Name))
-        Entries[S.Entry].push_back(&S);
+        Steps.push_back(&S);
     }
   // Dozens of targets cannot each run thousands of samples.
   constexpr size_t MaxSeeds = 4000;
-  for (const auto &Steps : make_second_range(Entries))
-    for (size_t J = 0; J < Steps.size(); ++J) {
-      const api::Step &S = *Steps[J];
-      std::vector<std::string> Own = api::wordsOf(S.Function);
-      erase_if(Own,
-               [&](const std::string &Word) { return WordCounts[Word] > 2; });
-      const size_t Stride =
-          std::min(Steps.size(), 1 + Samples.size() * Steps.size() / MaxSeeds);
-      for (size_t I = 0; I < Samples.size(); ++I)
-        if (const SampleInput &Each = Samples[I];
-            (I + J) % Stride == 0 ||
-            (!Each.Path.empty() && (Own.empty() || Steps.size() <= 2 ||
-                                    api::mentions(Each.Path, join(Own, " ")))))
-          writeCorpusFile(Dir, encodeCall(S, [&](const api::Draw &D) {
-                            return std::pair(0,
-                                             &D == S.Draws.data()
-                                                 ? Each.Data
-                                                 : CommandLines.lookup(S.Name));
-                          }));
-    }
+  for (size_t J = 0; J < Steps.size(); ++J) {
+    const api::Step &S = *Steps[J];
+    std::vector<std::string> Own = api::wordsOf(S.Function);
+    erase_if(Own,
+             [&](const std::string &Word) { return WordCounts[Word] > 2; });
+    const size_t Stride =
+        std::min(Steps.size(), 1 + Samples.size() * Steps.size() / MaxSeeds);
+    for (size_t I = 0; I < Samples.size(); ++I)
+      if (const SampleInput &Each = Samples[I];
+          (I + J) % Stride == 0 ||
+          (!Each.Path.empty() && (Own.empty() || Steps.size() <= 2 ||
+                                  api::mentions(Each.Path, join(Own, " ")))))
+        writeCorpusFile(Dir, encodeCall(S, [&](const api::Draw &D) {
+                          return std::pair(0,
+                                           &D == S.Draws.data()
+                                               ? Each.Data
+                                               : CommandLines.lookup(S.Name));
+                        }));
+  }
 }
 
 std::string makeDictionary(const Library &L) {

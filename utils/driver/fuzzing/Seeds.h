@@ -28,9 +28,10 @@ std::vector<SampleInput> collectEntrySamples(const CheckRequest &Request,
 void writeProbes(const Library &L, const std::string &Entry,
                  llvm::ArrayRef<SampleInput> Samples, const std::string &Dir);
 
-/// Writes seeds for the fuzz targets and programs into \p Dir. \p CommandLines has
+/// Writes seeds for the entry points of \p Kind into \p Dir. \p CommandLines has
 /// the arguments, by step, of the programs that are known to read input.
-void writeEntrySeeds(const Library &L, llvm::ArrayRef<SampleInput> Samples,
+void writeEntrySeeds(const Library &L, api::EntryKind Kind,
+                     llvm::ArrayRef<SampleInput> Samples,
                      const llvm::StringMap<std::string> &CommandLines,
                      llvm::StringRef Dir);
 

@@ -90,9 +90,28 @@ static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
           Agree(A.Trigger.Derivation, B.Trigger.Derivation));
 }
 
+/// Returns true if there is evidence that the calls of \p C are legal. Since \p C is
+/// minimal, they succeed with less input, or without the failed allocation.
+static bool seemsLegal(const FaultCandidate &C, const api::Usage &Usage) {
+  constexpr size_t MinParsedBytes = 4, MaxParsingCalls = 4;
+  if (!C.ExtremeArgument.empty())
+    return false;
+  if (C.CallSites.size() <= MaxParsingCalls &&
+      (C.ParsedBytes >= MinParsedBytes || !C.FailedAllocation.empty()))
+    return true;
+  return C.CallSites.size() > 1 && !C.HasData &&
+         Usage.hasExampleOf(C.CallSites);
+}
+
 void Triage::enqueue(FaultCandidate Candidate) {
   if (Candidate.Entry.empty() && Candidate.Doubt.empty())
     Candidate.Doubt = L.Usage.findDeviation(Candidate.CallSites);
+  // In a change, the base commit shows whether the calls are legal.
+  if (L.IsLarge && Candidate.Entry.empty() && Candidate.Doubt.empty() &&
+      !Candidate.ReachesChange && !Candidate.CallSites.empty() &&
+      !seemsLegal(Candidate, L.Usage))
+    Candidate.Doubt = "no test was seen to call " +
+                      Candidate.CallSites.back().Callee + "() in this way";
   if (Candidate.Entry.empty() && Candidate.Kind == "assertion") {
     // An assertion on an allocation states that the library does not handle
     // failure.

@@ -100,4 +100,14 @@ std::string Usage::findDeviation(const Sequence &Calls) const {
   return "";
 }
 
+bool Usage::hasExampleOf(const Sequence &Calls) const {
+  return any_of(Examples, [&](const Sequence &Example) {
+    return Calls.size() <= Example.size() &&
+           std::equal(Calls.begin(), Calls.end(), Example.begin(),
+                      [](const CallSite &A, const CallSite &B) {
+                        return A.Callee == B.Callee;
+                      });
+  });
+}
+
 } // namespace transver::api

@@ -27,6 +27,8 @@ public:
 
   /// Returns how \p Calls depart from all examples, or an empty string.
   std::string findDeviation(const Sequence &Calls) const;
+  /// Returns true if an example starts with just the functions that \p Calls has.
+  bool hasExampleOf(const Sequence &Calls) const;
 
 private:
   std::string findMissingCall(llvm::ArrayRef<CallSite> Prefix) const;
