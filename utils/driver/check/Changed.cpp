@@ -213,8 +213,16 @@ void printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
   std::vector<std::string> Places[3];
   std::pair<const Lines *, Outcome> Previous;
   unsigned First = 0;
+  std::set<const FunctionBody *> HasUnprovedCaller;
+  for (const CheckedFunction &F : All)
+    if (F.status() != IsTrue)
+      HasUnprovedCaller.insert(F.Reaches.begin(), F.Reaches.end());
   for (const CheckedFunction &F : All) {
     const FunctionBody &Body = *F.Reaches[0];
+    // A new bug may only have given the function a stronger precondition.
+    const bool IsProved =
+        F.status() == IsTrue &&
+        (F.preconditions().empty() || !HasUnprovedCaller.count(&Body));
     const auto Known = Coverage.find(Body.RealFile);
     const bool IsMeasured = Known != Coverage.end() && !Known->second.empty();
     const std::string File = relativeTo(realPath("."), Body.RealFile);
@@ -223,7 +231,7 @@ void printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
            Line <= std::min(Part.Last, Body.Range.Last); ++Line) {
         if (IsMeasured && !Known->second.count(Line))
           continue; // It has no code.
-        const Outcome Own = F.status() == IsTrue                   ? Proved
+        const Outcome Own = IsProved                               ? Proved
                             : IsMeasured && Known->second.at(Line) ? Executed
                                                                    : Missed;
         ++Counts[Own];

@@ -379,6 +379,10 @@ private:
         "#include <stdint.h>\n#include <stdio.h>\n#include "
         "<stdlib.h>\n#include <string.h>\n" +
         (Result.Entry.empty() ? api::printLibraryDeclarations(H) : "");
+    // A macro of the same name may need the type of its argument.
+    for (const api::CallSite &Call : Result.CallSites)
+      if (StringRef(Body).contains(Call.Callee + "(NULL"))
+        Text += "#undef " + Call.Callee + "\n";
     const bool IsProgram = !Result.LinkFlags.empty();
     if (!Result.Entry.empty())
       Text += IsProgram

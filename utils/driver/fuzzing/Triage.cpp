@@ -83,6 +83,9 @@ static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
           (Shows(A, B) || Shows(B, A) || !B.isCertain() ||
            api::matches(A.Trigger.Kind, "hang stack"))) ||
          (A.Trigger.Kind == "leak" && Shows(A, B) && Shows(B, A)) ||
+         // A long assertion that is repeated states one invariant.
+         (A.Trigger.Kind == "assertion" && A.Message.size() > 80 &&
+          A.Message == B.Message) ||
          Agree(FreedAt(A), FreedAt(B)) ||
          Agree(A.Trigger.ExtremeArgument, B.Trigger.ExtremeArgument) ||
          Agree(A.Trigger.FailedAllocation, B.Trigger.FailedAllocation) ||
@@ -173,6 +176,12 @@ static std::string lastCallOf(const FaultCandidate &Candidate) {
   return Candidate.Calls.empty() ? "the harness" : Candidate.Calls.back();
 }
 
+/// Returns true if the depth of a recursion may be that of the nesting in the input.
+static bool hasLongInput(const FaultCandidate &C) {
+  return C.Source.size() > 8192 ||
+         StringRef(C.Source).contains("repeated_block");
+}
+
 /// Returns what the reproducer prints, or nothing if it cannot run to its end.
 std::optional<std::string>
 Triage::runReproducer(const FaultCandidate &Candidate,
@@ -200,9 +209,11 @@ Triage::runReproducer(const FaultCandidate &Candidate,
   const StringRef EndOfLog =
       "end-of-reproducer"; // It is missing if the disk is full.
   // The signal makes the sanitizer print the stack of a hang. Uninstrumented code
-  // has smaller frames, and so gets a smaller stack.
+  // has smaller frames, and so gets a smaller stack instead of a longer input.
   const std::string Script =
-      std::string(Code.PlainFile.empty() ? "" : "ulimit -s 256; ") +
+      std::string(Code.PlainFile.empty() || !hasLongInput(Candidate)
+                      ? ""
+                      : "ulimit -s 256; ") +
       "timeout --foreground -k1 -sABRT " + (IsHang ? "3" : "8") +
       " \"$0\" >/dev/null; echo " + EndOfLog.str();
   std::string Log =
@@ -308,11 +319,12 @@ Triage::reproduce(const FaultCandidate &Candidate,
 void Triage::compareWithOwnBuild(LibraryBug &Bug) {
   const std::vector<std::string> Levels =
       selectFlags(L.Units[0].Source.ClangFlags, "-O*");
-  if (Bug.Property == "stack-overflow" && !Levels.empty() &&
-      Levels.back() != "-O0")
+  const std::string Level = Levels.empty() ? "-O0" : Levels.back();
+  if (Bug.Property == "stack-overflow" &&
+      (Level != "-O0" || !hasLongInput(Bug.Trigger)))
     if (const auto Plain = reproduce(Bug.Trigger, {nullptr, Bug.Where.File});
         Plain && Plain->empty())
-      Bug.Trigger.Doubt = "not with the project's " + Levels.back();
+      Bug.Trigger.Doubt = "not with the project's " + Level;
   if (const std::string Name = Build.findAmbiguousSymbol(Bug.Stacks[0].Frames);
       !Name.empty())
     Bug.Trigger.Doubt = "several libraries define '" + Name + "'";

@@ -158,7 +158,64 @@ bool Change::read(StringRef Dir, StringRef Commit) {
        listSources({"diff", "--name-only", "--diff-filter=D", Against, "--"}))
     if (sys::path::extension(File) == ".c")
       Deleted.push_back(NewDir + "/" + File);
+  addMacroUses();
   return true;
+}
+
+/// Returns the macros whose definitions in \p Text meet \p Parts.
+static std::vector<std::string> macrosDefinedAt(StringRef Text,
+                                                ArrayRef<Lines> Parts) {
+  std::vector<std::string> Names;
+  StringRef Name;
+  unsigned Number = 0;
+  for (const StringRef Line : split(Text, '\n')) {
+    const Lines Own = {++Number, Number};
+    if (StringRef Rest = Line.ltrim();
+        Rest.consume_front("#") &&
+        (Rest = Rest.ltrim()).consume_front("define"))
+      Name = Rest.ltrim().take_while(
+          [](char C) { return isAlnum(C) || C == '_'; });
+    if (!Name.empty() &&
+        any_of(Parts, [&](const Lines &Part) { return Part.meets(Own); }))
+      Names.push_back(Name.str());
+    if (Line.rtrim().take_back() != "\\")
+      Name = "";
+  }
+  return Names;
+}
+
+/// The debug information attributes the code of a macro to the line that uses it.
+void Change::addMacroUses() {
+  StringMap<std::set<std::pair<std::string, unsigned>>> Uses;
+  for (const auto &[File, Parts] : Changed)
+    for (const std::string &Name :
+         macrosDefinedAt(readRegularFile(File), Parts))
+      Uses.try_emplace(Name);
+  if (Uses.empty())
+    return;
+  for (const std::string &Source : Sources) {
+    const std::string File = realPath(NewDir + "/" + Source),
+                      Text = readRegularFile(File);
+    unsigned Number = 0;
+    for (const StringRef Line : split(Text, '\n')) {
+      ++Number;
+      if (Line.ltrim().take_front() != "#")
+        api::replaceIdentifiers(Line, [&](StringRef Name) {
+          if (Uses.count(Name))
+            Uses[Name].emplace(File, Number);
+          return "";
+        });
+    }
+  }
+  // A macro that is used everywhere gives the search no direction.
+  constexpr size_t MaxUses = 40;
+  for (const auto &Macro : Uses)
+    for (const auto &[File, Number] : Macro.second)
+      if (const Lines Own = {Number, Number};
+          Macro.second.size() <= MaxUses &&
+          none_of(Changed[File],
+                  [&](const Lines &Part) { return Part.meets(Own); }))
+        Changed[File].push_back(Own);
 }
 
 ArrayRef<Lines> Change::linesOf(StringRef File) const {

@@ -61,7 +61,7 @@ public:
   bool changesFlagsOf(const Compilation &Source) const {
     return Diff.oldFlags(Source.ClangFlags) != Source.ClangFlags;
   }
-  /// Returns the changed lines of \p File.
+  /// Returns the changed lines of \p File, including those that use a changed macro.
   llvm::ArrayRef<Lines> linesOf(llvm::StringRef File) const;
 
   /// Returns how much more often the text \p Line is added than removed, in all files.
@@ -94,6 +94,7 @@ private:
               llvm::ArrayRef<std::string> Environment = {});
   bool makeSnapshot(const std::string &Dir,
                     llvm::ArrayRef<std::string> Environment);
+  void addMacroUses();
   bool makeBase();
   void linkRest(const std::string &Snapshot, const std::string &Subdir) const;
 

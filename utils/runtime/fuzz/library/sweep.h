@@ -65,11 +65,23 @@ static int vary_call(struct tv_call *call, size_t *index) {
   return call->stride = 1;
 }
 
+/* The latest execution has used more stack than any input of the corpus. */
+static int is_deepest;
+
+/* If a repeated substring has deepened a recursion, many more copies may overflow the stack. */
+static int deepen(struct tv_sequence *sequence) {
+  struct tv_field *field = is_deepest ? tv_pick_field(sequence, "d") : NULL;
+  if (!field || !TV_PUMP_COPIES(field->number))
+    return 0;
+  field->number = TV_WITH_COPIES(field->number, TV_MANY_COPIES);
+  return 1;
+}
+
 /* In some of the calls, replaces SEQUENCE by a pending variant and returns true. */
 static int next_variant(struct tv_sequence *sequence) {
   static struct tv_sequence variant;
   /* Four of five mutations continue from the latest input. */
-  if (!tv_random(4) && mutate_compared(sequence))
+  if (deepen(sequence) || (!tv_random(4) && mutate_compared(sequence)))
     return 1;
   direct_at_change(sequence);
   if (!sweep_count || tv_random(mode >= CampaignFuzzTargets ? 8 : 3))
