@@ -120,7 +120,7 @@ bool excuseOldViolations(const CheckRequest &Request, const Project &P,
     return withoutBlanks(Texts.line(Fault.File, Fault.Line));
   };
   std::vector<CheckedFunction *> Violated;
-  std::set<std::string> Files(Reviewed.Deleted.begin(), Reviewed.Deleted.end());
+  std::set<std::string> Files;
   std::set<std::pair<std::string, std::string>> Staying;
   for (CheckedFunction &F : All) {
     Staying.insert(
@@ -138,14 +138,18 @@ bool excuseOldViolations(const CheckRequest &Request, const Project &P,
   }
   if (Violated.empty())
     return true;
+  std::vector<Compilation> Sources;
+  const auto Add = [&](const Compilation &Source) {
+    if (std::optional<Compilation> Old = Reviewed.inBase(Source))
+      Sources.push_back(std::move(*Old));
+  };
   // A function may have come from any other changed file.
   for (const Compilation &Source : P.checkedSources())
-    if (Reviewed.touches(Source.Files))
-      Files.insert(realPath(Source.Files[0]));
-  std::vector<Compilation> Sources;
-  for (const std::string &File : Files)
-    if (std::optional<Compilation> Old = Reviewed.inBase(P.sourceLike(File)))
-      Sources.push_back(std::move(*Old));
+    if (Files.count(realPath(Source.Files[0])) ||
+        Reviewed.touches(Source.Files))
+      Add(Source);
+  for (const std::string &File : Reviewed.Deleted)
+    Add(P.sourceLike(File));
   std::deque<ListedUnit> Units;
   if (!listUnits(Sources, Request.jobs(), /*Complains=*/false, Units, Deadline))
     return false;

@@ -11,7 +11,6 @@
 #include "llvm/ADT/StringSet.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
-#include <set>
 
 using namespace llvm;
 
@@ -26,7 +25,7 @@ const json::Object *ListedUnit::function(StringRef Name) const {
 
 std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
   std::vector<CheckedFunction> All;
-  std::set<std::tuple<std::string, unsigned, std::string>> Seen;
+  std::map<std::tuple<std::string, unsigned, std::string>, std::string> Seen;
   StringMap<StringSet<>> KeysOfFile;
   StringMap<unsigned> Variants;
   for (const ListedUnit &U : Units) {
@@ -43,10 +42,11 @@ std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
       for (const json::Value &Index : *O->getArray("reaches"))
         F.Reaches.push_back(&U.Bodies[*Index.getAsInteger()]);
       // The key of a header's function differs in each unit that includes it.
+      const auto [First, IsNew] = Seen.insert(
+          {{F.Reaches[0]->RealFile, F.Line, textOf(*O, "code") + Variant},
+           F.Key});
       if (KeysOfFile[File].insert(F.Key).second &&
-          Seen.insert({F.Reaches[0]->RealFile, F.Line,
-                       textOf(*O, "code") + Variant})
-              .second)
+          (IsNew || (F.File == File && First->second != F.Key)))
         All.push_back(std::move(F));
     }
   }

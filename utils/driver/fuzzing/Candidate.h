@@ -49,6 +49,7 @@ struct FaultCandidate {
   std::string ExtremeArgument;
   /// If not empty, why the fault may be the harness's and not the library's.
   std::string Doubt;
+  bool IsDoubtSpecific = true; ///< Faults with this doubt have one cause.
 };
 
 /// Returns nothing if \p Trace is incomplete or does not fit \p H.

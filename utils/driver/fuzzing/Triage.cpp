@@ -50,7 +50,8 @@ static const SourceLine &identifyingFrame(const LibraryBug &Bug) {
 
 /// Returns true if \p A and \p B probably have one cause.
 static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
-  if (!A.isCertain() && A.Trigger.Doubt == B.Trigger.Doubt)
+  if (!A.isCertain() && A.Trigger.IsDoubtSpecific &&
+      A.Trigger.Doubt == B.Trigger.Doubt)
     return true;
   if (A.Property != B.Property || A.IsInBase != B.IsInBase)
     return false;
@@ -112,9 +113,11 @@ void Triage::enqueue(FaultCandidate Candidate) {
   // In a change, the base commit shows whether the calls are legal.
   if (L.IsLarge && Candidate.Entry.empty() && Candidate.Doubt.empty() &&
       !Candidate.ReachesChange && !Candidate.CallSites.empty() &&
-      !seemsLegal(Candidate, L.Usage))
+      !seemsLegal(Candidate, L.Usage)) {
+    Candidate.IsDoubtSpecific = false;
     Candidate.Doubt = "no test was seen to call " +
                       Candidate.CallSites.back().Callee + "() in this way";
+  }
   if (Candidate.Entry.empty() && Candidate.Kind == "assertion") {
     // An assertion on an allocation states that the library does not handle
     // failure.
@@ -386,7 +389,7 @@ bool Triage::isRedundant(const FaultCandidate &Candidate) const {
          rankOf(Candidate) <= Known.BestRank ||
          any_of(Faults, [&](const LibraryBug &Bug) {
            return !Bug.isCertain() && Bug.Trigger.Doubt == Candidate.Doubt &&
-                  !Candidate.ReachesChange;
+                  Candidate.IsDoubtSpecific && !Candidate.ReachesChange;
          });
 }
 

@@ -53,7 +53,9 @@ void WorkerSchedule::advance(const CampaignProgress &Progress, double Seconds) {
                            : Reported.Proximity                          ? 2
                                                                          : 1);
     if (std::exchange(W.IsRunning, false)) {
-      W.Seconds += Seconds;
+      // The search for command lines takes the first turns of a program.
+      if (W.Mode != CampaignPrograms || Reported.Executions)
+        W.Seconds += Seconds;
       W.Pass += Seconds / Weight;
     }
     Order.emplace_back(W.Pass, I);

@@ -1,6 +1,7 @@
 //===- Change.cpp - What a pull request or a commit changes ---------------===//
 
 #include "driver/project/Change.h"
+#include "driver/execution/Samples.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
@@ -20,6 +21,21 @@ static bool isSourceFile(StringRef File) {
                             "*.hpp *.s *.S *.transver");
 }
 
+static constexpr char BuildFiles[] =
+    "*CMakeLists.txt *.cmake *akefile* *.mk *meson.build *.ac";
+
+/// Returns each `NAME` or `NAME=VALUE` that a \p Line of a build file may define.
+static std::vector<std::string> macrosOfBuildLine(StringRef Line) {
+  SmallVector<StringRef> Words;
+  SplitString(Line.split('#').first, Words, " \t\r()[],;'\"");
+  std::vector<std::string> Macros;
+  for (StringRef Word : Words)
+    if (Word.consume_front("-D") || Word.contains('=') ||
+        Line.contains_insensitive("definitions"))
+      Macros.push_back(Word.str());
+  return Macros;
+}
+
 std::vector<std::string> Patch::oldFlags(ArrayRef<std::string> Flags) const {
   std::vector<std::string> Old;
   for (const std::string &Flag : Flags) {
@@ -32,7 +48,7 @@ std::vector<std::string> Patch::oldFlags(ArrayRef<std::string> Flags) const {
     for (const auto &[Other, Count] : AddedMacros)
       if (Count < 0 &&
           StringRef(Other).split('=').first == Macro.split('=').first)
-        Old.push_back("-D" + Other);
+        Old.push_back(api::matches(Other, "*$* *@*") ? Flag : "-D" + Other);
   }
   return Old;
 }
@@ -62,14 +78,9 @@ Patch parseDiff(StringRef Diff) {
     } else if (const int Sign =
                    Row.consume_front("+") ? 1 : -Row.consume_front("-")) {
       P.AddedLines[withoutBlanks(Row)] += Sign;
-      SmallVector<StringRef> Words;
-      if (api::matches(
-              File, "*CMakeLists.txt *.cmake *akefile* *.mk *meson.build *.ac"))
-        SplitString(Row.split('#').first, Words, " \t\r()[],;'\"");
-      for (StringRef Word : Words)
-        if (Word.consume_front("-D") || Word.contains('=') ||
-            Row.contains_insensitive("definitions"))
-          P.AddedMacros[Word.str()] += Sign;
+      if (api::matches(File, BuildFiles))
+        for (const std::string &Macro : macrosOfBuildLine(Row))
+          P.AddedMacros[Macro] += Sign;
     }
   }
   P.Files.erase("/dev/null");
@@ -145,6 +156,15 @@ bool Change::read(StringRef Dir, StringRef Commit) {
             "--no-textconv", "--text", "--no-prefix", Against, "--"}))
     return Fail();
   Diff = parseDiff(Output);
+  // A macro that the old build has anywhere may only have been given to another target.
+  std::vector<std::string> Search = {
+      "grep", "-h", "--no-color", "--no-line-number", ".", BaseCommit, "--"};
+  for (const StringRef Pattern : split(BuildFiles, " "))
+    Search.push_back(Pattern.str());
+  if (!Diff.AddedMacros.empty() && git(Search))
+    for (const StringRef Line : split(Output, '\n'))
+      for (const std::string &Macro : macrosOfBuildLine(Line))
+        Diff.AddedMacros[Macro] = std::min(Diff.AddedMacros[Macro], 0);
   Sources = listSources({"ls-files", "-t"});
   if (Commit.empty() && !listSources({"diff", "--name-only"}).empty()) {
     NewDir = realPath(Temporary.path()) + "/index";
@@ -187,10 +207,15 @@ static std::vector<std::string> macrosDefinedAt(StringRef Text,
 /// The debug information attributes the code of a macro to the line that uses it.
 void Change::addMacroUses() {
   StringMap<std::set<std::pair<std::string, unsigned>>> Uses;
+  std::set<std::pair<std::string, std::string>> Scopes; // Empty for all files.
   for (const auto &[File, Parts] : Changed)
     for (const std::string &Name :
-         macrosDefinedAt(readRegularFile(File), Parts))
+         macrosDefinedAt(readRegularFile(File), Parts)) {
+      const bool IsLocal = sys::path::extension(File) != ".h" ||
+                           isTestName(relativeTo(NewDir, File));
+      Scopes.emplace(Name, IsLocal ? File : "");
       Uses.try_emplace(Name);
+    }
   if (Uses.empty())
     return;
   for (const std::string &Source : Sources) {
@@ -201,7 +226,8 @@ void Change::addMacroUses() {
       ++Number;
       if (Line.ltrim().take_front() != "#")
         api::replaceIdentifiers(Line, [&](StringRef Name) {
-          if (Uses.count(Name))
+          if (Uses.count(Name) && (Scopes.count({Name.str(), ""}) ||
+                                   Scopes.count({Name.str(), File})))
             Uses[Name].emplace(File, Number);
           return "";
         });

@@ -12,8 +12,10 @@ enum { COMPARISON_BITS = 12, CODE_CHUNK = 256, CODE_CHUNKS = 1 << 18 };
 static struct comparison {
   uint64_t seen, other;
   uint32_t code, execution;
-  enum { WITH_VARIABLE, WITH_CONSTANT, WITH_CASES /* `other` points to Clang's table. */ } kind;
+  enum { WITH_VARIABLE, WITH_CONSTANT, WITH_CASES } kind;
 } comparisons[1 << COMPARISON_BITS];
+/* Their count, their width, and their values. Even with threads, this is always a table or null. */
+static const uint64_t *cases_at[1 << COMPARISON_BITS];
 static uint16_t compared[1 << COMPARISON_BITS]; /* The entries of the latest execution. */
 static unsigned compared_count, execution_number;
 static uint8_t is_changed_code[CODE_CHUNKS];
@@ -23,8 +25,10 @@ static void forget_comparisons(void) {
   execution_number++;
 }
 
+static unsigned slot_of(uint32_t code) { return code * 0x9e3779b1u >> (32 - COMPARISON_BITS); }
+
 static inline void log_comparison(const void *caller, int kind, uint64_t seen, uint64_t other) {
-  const uint32_t code = (uintptr_t)caller, index = code * 0x9e3779b1u >> (32 - COMPARISON_BITS);
+  const uint32_t code = (uintptr_t)caller, index = slot_of(code);
   if (comparisons[index].execution != execution_number)
     compared[compared_count++ % (1 << COMPARISON_BITS)] = index;
   comparisons[index] = (struct comparison){seen, other, code, execution_number, kind};
@@ -43,10 +47,9 @@ LOG_COMPARISONS(2, int16_t)
 LOG_COMPARISONS(4, int32_t)
 LOG_COMPARISONS(8, int64_t)
 
-/* CASES holds their count, their width, and their values. */
 void __wrap___sanitizer_cov_trace_switch(uint64_t value, const uint64_t *cases) {
-  if (cases[0])
-    log_comparison(__builtin_return_address(0), WITH_CASES, value, (uintptr_t)cases);
+  cases_at[slot_of((uintptr_t)__builtin_return_address(0))] = cases;
+  log_comparison(__builtin_return_address(0), WITH_CASES, value, 0);
 }
 
 /* Prefers the comparisons that have been chosen rarely, which are usually the deep ones, and those
@@ -126,8 +129,9 @@ static int replace_integer(struct tv_field *field, uint64_t seen, uint64_t wante
 static int mutate_compared(struct tv_sequence *sequence) {
   for (unsigned tries = compared_count ? 4 : 0; tries--;) {
     struct comparison c = pick_comparison();
-    if (c.kind == WITH_CASES)
-      c.other = ((const uint64_t *)c.other)[2 + tv_random(*(const uint64_t *)c.other)];
+    const uint64_t *cases = cases_at[slot_of(c.code)];
+    if (c.kind == WITH_CASES && cases && cases[0])
+      c.other = cases[2 + tv_random(cases[0])];
     else if (c.kind == WITH_VARIABLE && tv_random(2))
       c = (struct comparison){.seen = c.other, .other = c.seen};
     if (c.seen == c.other || (c.kind != WITH_CASES && !tv_random(3)))
