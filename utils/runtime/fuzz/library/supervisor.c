@@ -430,7 +430,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
   is_searching = 1;
   execute(&sequence, slow_ticks * 4 > ticks ? SHORT_LIMIT : NORMAL_LIMIT);
   is_searching = 0;
-  is_deepest = __sancov_lowest_stack < lowest_stack && !outcome.is_abandoned && !outcome.is_huge;
+  used_stack = outcome.is_abandoned ? 0 : lowest_stack - __sancov_lowest_stack;
   const int has_new_block = record_coverage();
   if (has_new_block && !outcome.is_slow && !outcome.is_huge)
     enqueue_sweep(data, size);

@@ -65,13 +65,16 @@ static int vary_call(struct tv_call *call, size_t *index) {
   return call->stride = 1;
 }
 
-/* The latest execution has used more stack than any input of the corpus. */
-static int is_deepest;
+static size_t used_stack; /* In bytes, by the latest execution. */
 
-/* If a repeated substring has deepened a recursion, many more copies may overflow the stack. */
+/* If a repeated substring has deepened a recursion, many more copies may overflow the stack. That
+ * is tried a few times for each magnitude of the depth. */
 static int deepen(struct tv_sequence *sequence) {
-  struct tv_field *field = is_deepest ? tv_pick_field(sequence, "d") : NULL;
-  if (!field || !TV_PUMP_COPIES(field->number))
+  enum { MIN_STACK = 8192, MIN_COPIES = 32, MAX_ATTEMPTS = 3 };
+  static unsigned attempts[64];
+  struct tv_field *field = used_stack > MIN_STACK ? tv_pick_field(sequence, "d") : NULL;
+  if (!field || TV_PUMP_COPIES(field->number) < MIN_COPIES ||
+      attempts[__builtin_clzll(used_stack)]++ >= MAX_ATTEMPTS)
     return 0;
   field->number = TV_WITH_COPIES(field->number, TV_MANY_COPIES);
   return 1;
