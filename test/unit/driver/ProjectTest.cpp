@@ -71,6 +71,7 @@ TEST(WorkerSchedule, FavorsTheChangeButStarvesNobody) {
   H.addEntryPoint(api::EntryKind::Program, "b");
   WorkerSchedule Schedule(H, /*Jobs=*/1);
   CampaignProgress Progress = {};
+  Progress.Workers[1].Executions = 1;
   Progress.Workers[1].Proximity = CampaignChangedLine;
   unsigned Turns = 0;
   for (unsigned I = 0; I < 1000; ++I) {
