@@ -5,6 +5,7 @@
 #include "harness/ParameterConventions.h"
 #include "support/Reached.h"
 #include "clang/AST/Attr.h"
+#include "clang/AST/Expr.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/JSON.h"
@@ -68,7 +69,7 @@ public:
           JSON.attribute("line",
                          Place.isValid() ? int64_t(Place.getLine()) : 0);
           JSON.attribute("key", keyOf(*F, AroundHash));
-          JSON.attribute("code", keyOf(*F, 0));
+          JSON.attribute("code", keyOf(*F, hashUsedDeclarations(*F)));
           JSON.attribute("ignores", ignoresOf(*F));
           JSON.attribute("unseen", findHiddenFaults(*F));
           if (hasUnknownCallers(*F))
@@ -108,6 +109,50 @@ private:
       Reached.insert(Next.begin(), Next.end());
     }
     return Reached;
+  }
+
+  /// Appends to \p Facts what \p E takes from declarations: types, layouts, constants.
+  void addFacts(const Expr &E, llvm::raw_ostream &Facts) const {
+    if (const QualType T = E.getType();
+        !T.isNull() && (T->isScalarType() || T->isConstantArrayType()))
+      Facts << ' ' << Context.getTypeSize(T) << T->isSignedIntegerType()
+            << T->isFloatingType();
+    if (const auto *Member = dyn_cast<MemberExpr>(&E))
+      if (const auto *Field = dyn_cast<FieldDecl>(Member->getMemberDecl()))
+        Facts << '@' << Context.getFieldOffset(Field) << '/'
+              << Context.getTypeSize(
+                     Member->isArrow()
+                         ? Member->getBase()->getType()->getPointeeType()
+                         : Member->getBase()->getType());
+    if (Expr::EvalResult Value;
+        isa<DeclRefExpr, IntegerLiteral, CharacterLiteral,
+            UnaryExprOrTypeTraitExpr, OffsetOfExpr>(E) &&
+        E.isPRValue() && E.EvaluateAsInt(Value, Context))
+      Facts << '=' << Value.Val.getInt();
+  }
+
+  /// Hashes what may differ between the units that include the same text of \p F.
+  uint64_t hashUsedDeclarations(const FunctionDecl &F) {
+    uint64_t Sum = 0;
+    for (const Decl *D : reachedBy(F)) {
+      if (const auto [Known, IsNew] = FactsOf.try_emplace(D); IsNew) {
+        const auto *Var = dyn_cast<VarDecl>(D);
+        std::vector<const Stmt *> Work = {Var && !Var->isExternallyVisible()
+                                              ? Var->getAnyInitializer()
+                                              : D->getBody()};
+        std::string Text;
+        llvm::raw_string_ostream Facts(Text);
+        for (size_t I = 0; I < Work.size(); ++I) {
+          if (const auto *E = dyn_cast_or_null<Expr>(Work[I]))
+            addFacts(*E, Facts);
+          if (const Stmt *S = Work[I])
+            llvm::append_range(Work, S->children());
+        }
+        Known->second = llvm::xxHash64(Facts.str());
+      }
+      Sum = Sum * 31 + FactsOf[D];
+    }
+    return Sum;
   }
 
   std::string keyOf(const FunctionDecl &F, uint64_t Around) {
@@ -178,7 +223,7 @@ private:
   const TokenBuffer &Tokens;
   const llvm::ArrayRef<Ignored> Suppressions;
   /// The hash of each function body.
-  llvm::DenseMap<const Decl *, uint64_t> TextOf;
+  llvm::DenseMap<const Decl *, uint64_t> TextOf, FactsOf;
   llvm::DenseMap<const Decl *, std::unique_ptr<Decls>> Named;
 };
 

@@ -15,7 +15,7 @@ namespace transver {
 ///
 ///   name, file, line   its name and location
 ///   key                a hash of its reachable code and of all declarations
-///   code               a hash of its reachable code alone
+///   code               a hash of its reachable code and of the declarations it uses
 ///   ignores            its suppressions
 ///   unseen             the faults that its LLVM IR hides (HiddenFaults.h)
 ///   conventions        only if it is public: see ParameterConventions.h
