@@ -124,6 +124,8 @@ private:
                      Member->isArrow()
                          ? Member->getBase()->getType()->getPointeeType()
                          : Member->getBase()->getType());
+    if (const FieldDecl *Field = E.getSourceBitField())
+      Facts << ':' << Field->getBitWidth()->EvaluateKnownConstInt(Context);
     if (Expr::EvalResult Value;
         isa<DeclRefExpr, IntegerLiteral, CharacterLiteral,
             UnaryExprOrTypeTraitExpr, OffsetOfExpr>(E) &&
@@ -222,7 +224,7 @@ private:
   ASTContext &Context;
   const TokenBuffer &Tokens;
   const llvm::ArrayRef<Ignored> Suppressions;
-  /// The hash of each function body.
+  /// The hashes of the tokens of each body, and of its output of addFacts().
   llvm::DenseMap<const Decl *, uint64_t> TextOf, FactsOf;
   llvm::DenseMap<const Decl *, std::unique_ptr<Decls>> Named;
 };

@@ -42,7 +42,7 @@ struct FaultCandidate {
   std::string Derivation;
   bool ReachesChange = false;
   bool HasData = false; ///< It passes a nonempty input.
-  /// The size of its longest input that is sure to be data for a parser.
+  /// The size of its longest input that seems to be data for a parser.
   size_t ParsedBytes = 0;
   /// Identifies the first parameter that gets a huge or negative number, if
   /// any.

@@ -2,7 +2,7 @@
  * Aschermann et al., "Redqueen", NDSS 2019). The part becomes the other operand, or a boundary
  * value.
  *
- * This replaces libFuzzer's tracing of integers, which is slow and searches for an operand at the
+ * This replaces libFuzzer's tracing of integers, which searches for an operand at the
  * width of the comparison. In unoptimized code that is at least the width of int, so libFuzzer
  * misses the fields of one and two bytes. */
 
@@ -14,7 +14,7 @@ static struct comparison {
   uint32_t code, execution;
   enum { WITH_VARIABLE, WITH_CONSTANT, WITH_CASES } kind;
 } comparisons[1 << COMPARISON_BITS];
-/* Their count, their width, and their values. Even with threads, this is always a table or null. */
+/* Clang's table for each switch: the number of cases, their width, and their values. */
 static const uint64_t *cases_at[1 << COMPARISON_BITS];
 static uint16_t compared[1 << COMPARISON_BITS]; /* The entries of the latest execution. */
 static unsigned compared_count, execution_number;
