@@ -12,9 +12,12 @@
 #include <csignal>
 #include <cstring>
 #include <fcntl.h>
+#include <fstream>
 #include <poll.h>
+#include <sys/file.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <thread>
@@ -222,9 +225,7 @@ bool TemporaryDirectory::createOrReport() {
                                  Error.message());
 }
 
-TemporaryDirectory::~TemporaryDirectory() {
-  if (Path.empty())
-    return;
+static void removeTree(StringRef Path) {
   // Some disks need milliseconds to delete a file, and a corpus has thousands. That
   // must not delay the result.
   constexpr size_t MaxFiles = 500;
@@ -241,11 +242,47 @@ TemporaryDirectory::~TemporaryDirectory() {
     (void)sys::fs::remove_directories(Path);
 }
 
+TemporaryDirectory::~TemporaryDirectory() {
+  if (!Path.empty())
+    removeTree(Path);
+}
+
 std::string TemporaryDirectory::file(StringRef Name) const {
   SmallString<128> Full(Path);
   sys::path::append(Full, Name);
   return Full.str().str();
 }
+
+/// Removes the directories beside \p Own that killed runs have left. A run locks its
+/// directory until it ends, and marks it once it has the lock.
+static void removeAbandonedDirectories(const std::string &Own) {
+  // Another kernel may share the file system, but not its locks.
+  std::string Marker;
+  if (!(std::ifstream("/proc/sys/kernel/random/boot_id") >> Marker))
+    return;
+  const auto Open = [](const std::string &Path) {
+    return open(Path.c_str(), O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+  };
+  static int Held = -1;
+  close(std::exchange(Held, Open(Own)));
+  if (!flock(Held, LOCK_EX))
+    mkdirat(Held, Marker.c_str(), S_IRWXU);
+  std::error_code Error;
+  for (sys::fs::directory_iterator It(sys::path::parent_path(Own), Error), End;
+       It != End && !Error; It.increment(Error)) {
+    if (sys::path::filename(It->path()).split('-').first != "transver")
+      continue;
+    const int Other = Open(It->path());
+    if (struct stat Status; !fstat(Other, &Status) &&
+                            Status.st_uid == geteuid() &&
+                            !flock(Other, LOCK_EX | LOCK_NB) &&
+                            !unlinkat(Other, Marker.c_str(), AT_REMOVEDIR))
+      removeTree(It->path());
+    close(Other);
+  }
+}
+
+static unsigned ScopeDepth = 0;
 
 CleanupScope::CleanupScope() {
   struct sigaction Action;
@@ -255,12 +292,16 @@ CleanupScope::CleanupScope() {
     sigaction(Signal, &Action, nullptr);
   if (const char *Previous = getenv("TMPDIR"))
     PreviousDir = Previous;
-  if (!Dir.create())
-    for (const char *Name : {"TMPDIR", "TRANSVER_UNIT_CACHE"})
-      setenv(Name, Dir.path().c_str(), /*overwrite=*/1);
+  if (Dir.create())
+    return;
+  if (!ScopeDepth++)
+    removeAbandonedDirectories(Dir.path());
+  for (const char *Name : {"TMPDIR", "TRANSVER_UNIT_CACHE"})
+    setenv(Name, Dir.path().c_str(), /*overwrite=*/1);
 }
 
 CleanupScope::~CleanupScope() {
+  ScopeDepth -= !Dir.path().empty();
   unsetenv("TRANSVER_UNIT_CACHE");
   if (PreviousDir)
     setenv("TMPDIR", PreviousDir->c_str(), /*overwrite=*/1);
