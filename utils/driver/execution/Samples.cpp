@@ -93,6 +93,9 @@ struct SampleCollector {
       return;
     const std::string Text = readRegularFile(Path);
     BytesRead += Text.size();
+    // The encoding may be a format that the project reads.
+    if (Extension == "uu" && Text.size() < 256)
+      addFile(Path, Text);
     if (!api::matches(Name, "*.c *.h *.cc *.cpp *.inc"))
       return addFile(StringRef(Path).rsplit(".uu").first, uudecode(Text));
     for (const std::string &Literal : literalsIn(Text))

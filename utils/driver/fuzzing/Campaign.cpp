@@ -98,8 +98,8 @@ public:
     if (!Build.Omissions.empty())
       Result.Problems.insert("not built: " + abbreviateList(Build.Omissions));
     if (const size_t Count = Faults.countPendingSites())
-      Result.Problems.insert("the time limit was reached before " +
-                             utostr(Count) + " more faults were confirmed");
+      Result.Problems.insert("the run ended with " +
+                             countOf(Count, "unconfirmed fault"));
     Keeper.wait();
     return std::move(Result);
   }
@@ -304,6 +304,9 @@ private:
                   "-rss_limit_mb=800",
                   "-reload=4",
                   "-entropic_scale_per_exec_time=1"};
+    // The cost of that schedule is quadratic in the size of the corpus.
+    if (L.IsLarge)
+      Run.Tuning.push_back("-entropic=0");
     std::string Log;
     uint64_t Before = 0;
     superviseLibFuzzer(Run, [&](ArrayRef<std::string> Command) {

@@ -102,6 +102,10 @@ static void tv_unpack(struct tv_field *field, uint8_t out[TV_MAX_DATA]) {
                                              : i - extra];
 }
 
+static int tv_is_binary(struct tv_field field) {
+  return field.size > 16 && memchr(field.data, 0, field.size);
+}
+
 static int tv_mutate_data(struct tv_sequence *sequence) {
   static uint8_t data[TV_MAX_DATA];
   struct tv_field *field = tv_pick_field(sequence, "d");
@@ -126,7 +130,7 @@ static int tv_mutate_data(struct tv_sequence *sequence) {
     field->size = tv_random(field->size);
   } else if (choice < 7 && field->size) {
     tv_mutate_pump(field);
-  } else if (choice < 19 && field->size > 16 && memchr(field->data, 0, field->size)) {
+  } else if (choice < 19 && tv_is_binary(*field)) {
     /* A binary format has lengths and offsets, which an insertion would invalidate. */
     const unsigned bytes = 1 << tv_random(3 + tv_random(2));
     tv_unpack(field, data);

@@ -18,17 +18,26 @@ static struct comparison {
 static const uint64_t *cases_at[1 << COMPARISON_BITS];
 static uint16_t compared[1 << COMPARISON_BITS]; /* The entries of the latest execution. */
 static unsigned compared_count, execution_number;
+static uint64_t comparison_total; /* A reproducible measure of the latest execution's length. */
 static uint8_t is_changed_code[CODE_CHUNKS];
 
 static void forget_comparisons(void) {
-  compared_count = 0;
+  comparison_total = compared_count = 0;
   execution_number++;
 }
 
 static unsigned slot_of(uint32_t code) { return code * 0x9e3779b1u >> (32 - COMPARISON_BITS); }
 
+/* A lossy set of the places and values at which two variables were equal. */
+static uint32_t matches[1 << 16];
+
+static uint64_t hash_match(uint32_t code, uint64_t value) { return mix(mix(0, code), value); }
+
 static inline void log_comparison(const void *caller, int kind, uint64_t seen, uint64_t other) {
   const uint32_t code = (uintptr_t)caller, index = slot_of(code);
+  comparison_total++;
+  if (kind == WITH_VARIABLE && seen == other && seen > UINT8_MAX)
+    matches[hash_match(code, seen) >> 48] = hash_match(code, seen);
   if (comparisons[index].execution != execution_number)
     compared[compared_count++ % (1 << COMPARISON_BITS)] = index;
   comparisons[index] = (struct comparison){seen, other, code, execution_number, kind};
@@ -75,58 +84,108 @@ static int fits_in(uint64_t value, unsigned bytes) {
   return bytes == 8 || value >> 8 * bytes == 0 || (int64_t)value >> (8 * bytes - 1) == -1;
 }
 
-/* Replaces one occurrence of OLD in the data of FIELD. Returns 0 if there is none. */
-static int replace_bytes(struct tv_field *field, const uint8_t *old, size_t old_size,
-                         const uint8_t *text, size_t size) {
+/* Replaces OLD_SIZE bytes in the data of FIELD. The result is valid until the next call. */
+static int replace_range(struct tv_field *field, size_t at, size_t old_size, const uint8_t *text,
+                         size_t size) {
   static uint8_t data[TV_MAX_DATA];
-  if (field->size < old_size || field->size - old_size + size > sizeof data)
+  if (field->size - old_size + size > sizeof data)
+    return 0;
+  memcpy(data, field->data, at);
+  memcpy(data + at, text, size);
+  memcpy(data + at + size, field->data + at + old_size, field->size - at - old_size);
+  *field = (struct tv_field){field->number & ~(uint64_t)0xff, data, field->size - old_size + size};
+  return 1;
+}
+
+/* Replaces the first occurrence of OLD from the offset START on, cyclically. Returns 0 if there is
+ * none. */
+static int replace_bytes(struct tv_field *field, size_t start, const uint8_t *old, size_t old_size,
+                         const uint8_t *text, size_t size) {
+  if (field->size < old_size)
     return 0;
   /* libFuzzer would add the arguments of memmem() to its dictionary. */
   const size_t places = field->size - old_size + 1;
-  for (size_t left = places, at = tv_random(places); left--; at = at + 1 < places ? at + 1 : 0) {
+  for (size_t left = places, at = start % places; left--; at = at + 1 < places ? at + 1 : 0) {
     size_t same = 0;
     while (same < old_size && field->data[at + same] == old[same])
       same++;
-    if (same < old_size)
-      continue;
-    memcpy(data, field->data, at);
-    memcpy(data + at, text, size);
-    memcpy(data + at + size, field->data + at + old_size, field->size - at - old_size);
-    *field =
-        (struct tv_field){field->number & ~(uint64_t)0xff, data, field->size - old_size + size};
-    return 1;
+    if (same == old_size)
+      return replace_range(field, at, old_size, text, size);
+  }
+  return 0;
+}
+
+static int replace_digits(struct tv_field *field, size_t start, const char *format, long long seen,
+                          long long wanted) {
+  uint8_t old[24], text[24];
+  return replace_bytes(field, start, old, sprintf((char *)old, format, seen), text,
+                       sprintf((char *)text, format, wanted));
+}
+
+/* Tries both byte orders. */
+static int replace_binary(struct tv_field *field, size_t start, unsigned bytes, uint64_t seen,
+                          uint64_t wanted) {
+  uint8_t old[8], text[8];
+  for (unsigned order = tv_random(2), left = bytes > 1 ? 2 : 1; left--; order ^= 1) {
+    tv_store_integer(old, seen, bytes, order);
+    tv_store_integer(text, wanted, bytes, order);
+    if (replace_bytes(field, start, old, bytes, text, bytes))
+      return 1;
   }
   return 0;
 }
 
 /* Replaces SEEN in the data of FIELD. A wide match is the least likely to be a coincidence. */
-static int replace_integer(struct tv_field *field, uint64_t seen, uint64_t wanted,
+static int replace_integer(struct tv_field *field, size_t start, uint64_t seen, uint64_t wanted,
                            int wants_boundary) {
-  uint8_t old[24], text[24];
   if (!tv_random(6))
-    return replace_bytes(
-        field, old, sprintf((char *)old, "%lld", (long long)seen), text,
-        sprintf((char *)text, "%lld",
-                (long long)(wants_boundary ? tv_boundary(4 << tv_random(2)) : wanted)));
-  const unsigned first_order = tv_random(2);
+    return replace_digits(field, start, "%lld", seen,
+                          wants_boundary ? tv_boundary(4 << tv_random(2)) : wanted);
   for (unsigned bytes = 8; bytes && fits_in(seen, bytes); bytes /= 2) {
     if (!wants_boundary && !fits_in(wanted, bytes))
       break;
     if (bytes > 1 && fits_in(seen, bytes / 2) && !tv_random(3))
       continue;
-    for (unsigned order = 0; order < 2 && order < bytes; order++) {
-      tv_store_integer(old, seen, bytes, order ^ first_order);
-      tv_store_integer(text, wants_boundary ? tv_boundary(bytes) : wanted, bytes,
-                       order ^ first_order);
-      if (replace_bytes(field, old, bytes, text, bytes))
-        return 1;
-    }
+    if (replace_binary(field, start, bytes, seen, wants_boundary ? tv_boundary(bytes) : wanted))
+      return 1;
   }
   return 0;
 }
 
-/* SEQUENCE should be the one that has just run. Returns 0 if it is unchanged. */
-static int mutate_compared(struct tv_sequence *sequence) {
+/* The caller of repair_checksum() counts the successes. */
+struct checksum_site {
+  uint32_t attempts, successes;
+};
+
+/* Looks for a failed comparison with a part of the input that has passed it before, and updates
+ * that part. SEQUENCE must be the one that has just run. Returns NULL if it is unchanged. */
+static struct checksum_site *repair_checksum(struct tv_sequence *sequence) {
+  static struct checksum_site sites[1 << 16];
+  struct tv_field *data = tv_pick_field(sequence, "d");
+  for (unsigned i = 0; data && i < 2 * compared_count; i++) {
+    const struct comparison *c = &comparisons[compared[i / 2 % (1 << COMPARISON_BITS)]];
+    const uint64_t stored = i % 2 ? c->seen : c->other, computed = i % 2 ? c->other : c->seen;
+    if (c->kind != WITH_VARIABLE || stored == computed || stored <= UINT8_MAX)
+      continue;
+    const uint64_t hash = hash_match(c->code, stored);
+    struct checksum_site *site = &sites[c->code * 0x9e3779b1u >> 16];
+    if (matches[hash >> 48] != (uint32_t)hash ||
+        (site->attempts > 16 * (1 + site->successes) && tv_random(64)))
+      continue;
+    site->attempts++;
+    unsigned bytes = 2;
+    while (!fits_in(stored, bytes) || !fits_in(computed, bytes))
+      bytes *= 2;
+    if (replace_digits(data, 0, "%llo", stored, computed) ||
+        replace_binary(data, tv_random(TV_MAX_DATA), bytes, stored, computed))
+      return site;
+  }
+  return NULL;
+}
+
+/* SEQUENCE should be the one that has just run. Prefers the data near CURSOR, which may point
+ * anywhere. Returns 0 if SEQUENCE is unchanged. */
+static int mutate_compared(struct tv_sequence *sequence, const uint8_t *cursor) {
   for (unsigned tries = compared_count ? 4 : 0; tries--;) {
     struct comparison c = pick_comparison();
     const uint64_t *cases = cases_at[slot_of(c.code)];
@@ -144,7 +203,12 @@ static int mutate_compared(struct tv_sequence *sequence) {
       number->number = tv_random(4) ? c.other : number->number + c.other - c.seen;
       return 1;
     }
-    if (data && replace_integer(data, c.seen, c.other, c.kind != WITH_CASES && !tv_random(3)))
+    if (!data)
+      continue;
+    size_t start = (uintptr_t)cursor - (uintptr_t)data->data + tv_random(16) - 12;
+    if (start >= data->size || !tv_random(3))
+      start = tv_random(TV_MAX_DATA);
+    if (replace_integer(data, start, c.seen, c.other, c.kind != WITH_CASES && !tv_random(3)))
       return 1;
   }
   return 0;

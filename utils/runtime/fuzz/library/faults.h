@@ -57,9 +57,18 @@ static uintptr_t call_site(void **frame, int count) {
   return hash;
 }
 
+static uintptr_t function_at(uintptr_t code) {
+  uintptr_t entry = 0;
+  for (const struct basic_block *b = __start___sancov_pcs; b < __stop___sancov_pcs; b++)
+    if (b->is_entry && entry < b->address && b->address <= code)
+      entry = b->address;
+  return entry;
+}
+
 enum stack_summary {
-  INNERMOST, /* The library's innermost code address. */
-  WITH_CALLER, /* A hash of that and the next one, since unrelated bugs fail in one helper. */
+  /* A hash of the library's two innermost code addresses: unrelated bugs fail in one helper. */
+  WITH_CALLER,
+  FUNCTIONS, /* The same for their functions, since a hang is interrupted anywhere. */
   CYCLE /* The lowest code address of a recursion. */
 };
 
@@ -70,23 +79,16 @@ static uintptr_t unwind(enum stack_summary summary) {
   const int count = backtrace(frames, summary == CYCLE ? MAX_FRAMES : MAX_FRAMES / 3);
   in_report = 0;
   for (int i = summary == CYCLE ? MAX_FRAMES / 2 : 0; i < count; i++) {
-    const uintptr_t code = (uintptr_t)frames[i];
     if (!is_in_library(frames[i]))
       continue;
+    const uintptr_t code =
+        summary == FUNCTIONS ? function_at((uintptr_t)frames[i]) : (uintptr_t)frames[i];
     if (result && summary != CYCLE)
-      return summary == INNERMOST ? result : mix(mix(0, result), code);
+      return mix(mix(0, result), code);
     if (!result || code < result)
       result = code;
   }
   return result;
-}
-
-static uintptr_t function_at(uintptr_t code) {
-  uintptr_t entry = 0;
-  for (const struct basic_block *b = __start___sancov_pcs; b < __stop___sancov_pcs; b++)
-    if (b->is_entry && entry < b->address && b->address <= code)
-      entry = b->address;
-  return entry;
 }
 
 static int has_fault(uint64_t site) {
@@ -218,7 +220,7 @@ static void on_unknown_free(void *pointer) {
 static void on_limit(int is_one_block) {
   outcome.is_slow = !is_one_block;
   if (outcome.is_slow && tv_pumped_size < TV_PADDING)
-    add_fault(HANG, function_at(unwind(INNERMOST)));
+    add_fault(HANG, unwind(FUNCTIONS));
   abandon();
 }
 
@@ -251,7 +253,7 @@ static void __transver_on_signal(int number, siginfo_t *info, void *context) {
     tv_in_call = 0;
     outcome.is_slow = 1;
     if (tv_pumped_size < TV_PADDING)
-      add_fault(HANG, function_at(unwind(INNERMOST)));
+      add_fault(HANG, unwind(FUNCTIONS));
   } else if (tv_in_call) {
     tv_in_call = 0;
     if (number == SIGSEGV && address + 4096 - stack < 1 << 20)
@@ -275,7 +277,7 @@ static void install_handlers(void) {
   /* The sanitizer's longjmp() clears the shadow of the whole stack when a signal handler calls it.
    */
   uninstrumented_longjmp = (void (*)(jmp_buf, int))dlsym(RTLD_NEXT, "_longjmp");
-  unwind(INNERMOST); /* Loads the unwinder. */
+  unwind(WITH_CALLER); /* Loads the unwinder. */
   __asan_set_error_report_callback(on_sanitizer_report);
   __sanitizer_set_report_fd((void *)(intptr_t)open("/dev/null", O_WRONLY));
   sigaltstack(&(stack_t){.ss_sp = handler_stack, .ss_size = sizeof handler_stack}, NULL);

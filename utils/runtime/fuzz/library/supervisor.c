@@ -47,14 +47,27 @@ static volatile struct CampaignWorker *worker;
 static enum CampaignMode mode;
 extern uint8_t __start___sancov_cntrs[], __stop___sancov_cntrs[];
 static size_t block_count;
-static void enqueue_sweep(const uint8_t *data, size_t size);
+
+/* Returns the first block from BLOCK on that the latest execution has reached, or block_count. */
+static inline size_t next_executed_block(size_t block) {
+  uint64_t word;
+  for (; block + sizeof word <= block_count; block += sizeof word) {
+    __builtin_memcpy(&word, __start___sancov_cntrs + block, sizeof word);
+    if (word)
+      return block + __builtin_ctzll(word) / 8;
+  }
+  while (block < block_count && !__start___sancov_cntrs[block])
+    block++;
+  return block;
+}
 
 #include "faults.h"
 
 #include "comparisons.h"
-#include "directed.h"
 #include "environment.h"
+#include "schedule.h"
 #include "sweep.h"
+#include "variables.h"
 
 /* Time limits for one execution, in ticks. An entry point processes a whole file. */
 enum { SHORT_LIMIT = 1, NORMAL_LIMIT = 8, LONG_LIMIT = 150, ENTRY_FACTOR = 5 };
@@ -69,19 +82,6 @@ static const char *hex(const uint8_t *data, size_t size) {
   text[2 * size] = 0;
   return text;
 }
-
-/*--- The library's global variables (sections.h) ---*/
-
-extern __attribute__((weak)) char __start_transver_data[], __stop_transver_data[],
-    __start_transver_bss[], __stop_transver_bss[];
-static struct section {
-  char *begin, *end, *initial;
-} sections[] = {{__start_transver_data, __stop_transver_data, NULL},
-                {__start_transver_bss, __stop_transver_bss, NULL}};
-#define FOR_SECTIONS(s) for (struct section *s = sections; s < sections + 2; s++)
-
-/* The sections contain red zones, which the sanitizer's memcpy() would report. */
-static void *(*uninstrumented_memcpy)(void *, const void *, size_t);
 
 /*--- One execution ---*/
 
@@ -143,9 +143,8 @@ static void execute(const struct tv_sequence *sequence, unsigned limit) {
     if (b->is_live && (resets ? b->origin != TV_BY_SYSTEM : b->origin == TV_BY_HARNESS))
       free((void *)b->begin);
   tv_end_execution();
-  FOR_SECTIONS(s)
   if (resets)
-    uninstrumented_memcpy(s->begin, s->initial, s->end - s->begin);
+    restore_variables();
 }
 
 #include "minimize.h"
@@ -245,31 +244,34 @@ static void pause_hang_detector(int is_paused) {
     __transver_hang_settings = (struct HangSettings){.is_paused = is_paused, .is_test = 1};
 }
 
-static int is_stuck;
+static uint64_t stuck_at; /* The loop in which the detector has seen no progress, or 0. */
 
 /* Ends an infinite execution at the next tick. */
 void __transver_on_hang(const struct HangReply *reply) {
-  is_stuck = 1;
+  stuck_at = mix(reply->PC, reply->Verdict);
   if (reply->Verdict == HangInfinite)
     tick_limit = 0;
 }
 
 /* Distinguishes a hang from a slow execution. That is expensive, so it is tried a few times for
- * each function, and gets a sixth of the time. */
-static int is_hang(const struct tv_sequence *sequence, struct fault fault) {
+ * each stack, and gets a sixth of the time. The site of FAULT becomes the loop, if that is known.
+ */
+static int is_hang(const struct tv_sequence *sequence, struct fault *fault) {
   static unsigned spent;
   const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 16);
-  if (spent > 10 * LONG_LIMIT + ticks / 6 || !claim_one_of(mix(~fault.site, age), 2))
+  if (spent > 10 * LONG_LIMIT + ticks / 6 || !claim_one_of(mix(~fault->site, age), 2))
     return 0;
   const clock_t start = clock();
-  is_stuck = 0;
+  stuck_at = 0;
   pause_hang_detector(0);
   execute(sequence, LONG_LIMIT);
   pause_hang_detector(1);
   spent += ticks - start_tick;
   const int is_waiting = ticks - start_tick > LONG_LIMIT && clock() - start < CLOCKS_PER_SEC / 100;
+  if (stuck_at)
+    fault->site = stuck_at;
   /* Decompressors and interpreters are often slow, and the driver needs seconds to see that. */
-  return outcome.is_slow && (is_stuck || (!is_waiting && (mode < CampaignFuzzTargets ||
+  return outcome.is_slow && (stuck_at || (!is_waiting && (mode < CampaignFuzzTargets ||
                                                           claim_one_of(mix(HANG, age), 2))));
 }
 
@@ -286,6 +288,12 @@ static int may_run(const struct tv_step *step) {
 
 /* Huge inputs get a tenth of the time. */
 static int may_be_slow(void) { return huge_ticks * 10 <= ticks; }
+
+static uint64_t microseconds(void) {
+  struct timespec now;
+  clock_gettime(CLOCK_MONOTONIC, &now);
+  return now.tv_sec * (uint64_t)1000000 + now.tv_nsec / 1000;
+}
 
 static void account_for_time(void) {
   const unsigned spent = ticks - start_tick;
@@ -353,15 +361,13 @@ int LLVMFuzzerInitialize(int *argc, char ***argv) {
 static void initialize(void) {
   const size_t blocks = __stop___sancov_pcs - __start___sancov_pcs;
   block_count = blocks < CampaignMaxBlocks ? blocks : CampaignMaxBlocks;
-  uninstrumented_memcpy = (void *(*)(void *, const void *, size_t))dlsym(RTLD_NEXT, "memmove");
-  FOR_SECTIONS(s)
-  s->initial = uninstrumented_memcpy(malloc(s->end - s->begin), s->begin, s->end - s->begin);
+  save_variables();
   suspended_until = calloc(tv_step_count, sizeof *suspended_until);
   tv_keeps_calls = mode != CampaignCalls;
   requested_faults = getenv("TRANSVER_FAULTS");
   pause_hang_detector(1);
   avoid_fatal_inputs();
-  find_changed_blocks();
+  initialize_schedule();
   install_handlers();
   save_environment();
   if (getenv("TRANSVER_PROBES")) {
@@ -427,24 +433,26 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
   worker->Executions++;
   __sync_fetch_and_add(&campaign->Progress.Executions, 1);
   chosen = 1 + tv_random(1u << tv_random(5));
+  const uint64_t start = microseconds();
   is_searching = 1;
   execute(&sequence, slow_ticks * 4 > ticks ? SHORT_LIMIT : NORMAL_LIMIT);
   is_searching = 0;
   used_stack = outcome.is_abandoned ? 0 : lowest_stack - __sancov_lowest_stack;
   const int has_new_block = record_coverage();
-  if (has_new_block && !outcome.is_slow && !outcome.is_huge)
-    enqueue_sweep(data, size);
   account_for_time();
   int is_rejected =
       (outcome.is_abandoned && !(outcome.has_exited && mode >= CampaignFuzzTargets)) ||
       outcome.is_huge || (is_long(&sequence) && !has_new_block);
-  if (!is_rejected)
-    update_favored(data, size);
+  /* A kept corpus would fill the queue with inputs that have nothing to do with the change. */
+  if (update_schedule(data, size, microseconds() - start, is_rejected) ||
+      (has_new_block && !outcome.is_slow && !outcome.is_huge &&
+       (!changed_blocks.count || sweep_count < SWEEP_CAPACITY / 64)))
+    enqueue_sweep(data, size);
   if (outcome.count) {
-    const struct outcome first = outcome;
-    for (const struct fault *fault = first.faults; fault < first.faults + first.count; fault++)
+    struct outcome first = outcome;
+    for (struct fault *fault = first.faults; fault < first.faults + first.count; fault++)
       if (strstr(requested_faults, fault_names[fault->kind]) &&
-          (fault->kind != HANG || is_hang(&sequence, *fault)) && is_new(&sequence, *fault)) {
+          (fault->kind != HANG || is_hang(&sequence, fault)) && is_new(&sequence, *fault)) {
         record(data, size, *fault);
         is_rejected = 1;
       }

@@ -33,7 +33,8 @@ static int vary_field(struct tv_call *call, unsigned position, size_t *index) {
     field->number = *index ? TV_USE_NULL : TV_USE_ALIAS;
     call->failing_allocation = *index == 2;
   } else if (call->step->flags & TV_PARSER && selects(index, 2 * prefixes)) {
-    field->size = *index * field->size / (2 * prefixes);
+    /* A large corpus leaves time for only a few, so a prime stride spreads them. */
+    field->size = (*index + 1) * 157 % (2 * prefixes) * field->size / (2 * prefixes);
     if (*index % 2)
       tv_switch_reader(call);
   } else if (call->step->flags & TV_PARSER && field->size && field->size < SWEPT_PREFIXES &&
@@ -83,11 +84,14 @@ static int deepen(struct tv_sequence *sequence) {
 /* In some of the calls, replaces SEQUENCE by a pending variant and returns true. */
 static int next_variant(struct tv_sequence *sequence) {
   static struct tv_sequence variant;
-  /* Four of five mutations continue from the latest input. */
-  if (deepen(sequence) || (!tv_random(4) && mutate_compared(sequence)))
+  if (deepen(sequence))
     return 1;
-  direct_at_change(sequence);
-  if (!sweep_count || tv_random(mode >= CampaignFuzzTargets ? 8 : 3))
+  if (is_walking())
+    return take_step(sequence);
+  /* Four of five mutations continue from the latest input. */
+  if (!tv_random(4) && mutate_compared(sequence, NULL))
+    return 1;
+  if (!sweep_count || tv_random(mode >= CampaignFuzzTargets ? 4 : 2))
     return 0;
   struct tv_field *input = &sweep_queue[tv_random(sweep_count)];
   size_t index = input->number++;
