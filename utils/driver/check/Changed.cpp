@@ -215,8 +215,6 @@ void printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
   enum Outcome { Proved, Executed, Missed };
   size_t Counts[3] = {};
   std::vector<std::string> Places[3];
-  std::pair<const Lines *, Outcome> Previous;
-  unsigned First = 0;
   std::set<const FunctionBody *> HasUnprovedCaller;
   for (const CheckedFunction &F : All)
     if (F.status() != IsTrue)
@@ -230,20 +228,26 @@ void printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
     const auto Known = Coverage.find(Body.RealFile);
     const bool IsMeasured = Known != Coverage.end() && !Known->second.empty();
     const std::string File = relativeTo(realPath("."), Body.RealFile);
-    for (const Lines &Part : Reviewed.linesOf(Body.RealFile)) {
-      for (unsigned Line = std::max(Part.First, Body.Range.First);
-           Line <= std::min(Part.Last, Body.Range.Last); ++Line) {
-        if (IsMeasured && !Known->second.count(Line))
-          continue; // It has no code.
-        const Outcome Own = IsProved                               ? Proved
-                            : IsMeasured && Known->second.at(Line) ? Executed
-                                                                   : Missed;
-        ++Counts[Own];
-        if (std::exchange(Previous, {&Part, Own}) != std::pair(&Part, Own))
-          Places[Own].push_back(File + " " + utostr(First = Line));
-        else
-          Places[Own].back() = File + " " + utostr(First) + "-" + utostr(Line);
+    const auto &Parts = Reviewed.linesOf(Body.RealFile);
+    std::optional<Outcome> Previous;
+    for (unsigned Line = Body.Range.First, First = 0; Line <= Body.Range.Last;
+         ++Line) {
+      if (IsMeasured && !Known->second.count(Line))
+        continue; // It has no code.
+      if (none_of(Parts, [&](const Lines &Part) {
+            return Part.meets({Line, Line});
+          })) {
+        Previous.reset();
+        continue;
       }
+      const Outcome Own = IsProved                               ? Proved
+                          : IsMeasured && Known->second.at(Line) ? Executed
+                                                                 : Missed;
+      ++Counts[Own];
+      if (std::exchange(Previous, Own) != Own)
+        Places[Own].push_back(File + " " + utostr(First = Line));
+      else
+        Places[Own].back() = File + " " + utostr(First) + "-" + utostr(Line);
     }
   }
   const bool IsFuzzed = any_of(All, [](const CheckedFunction &F) {
