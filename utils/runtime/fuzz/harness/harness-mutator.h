@@ -347,6 +347,21 @@ static void tv_splice(struct tv_field *to, struct tv_field from) {
   *to = (struct tv_field){0, data, kept + from.size};
 }
 
+/* Adds data or calls of OTHER to SEQUENCE. Returns 0 if they have nothing in common. */
+static int tv_cross_over(struct tv_sequence *sequence, struct tv_sequence *other) {
+  struct tv_field *to = tv_pick_field(sequence, "d"), *from = tv_pick_field(other, "d");
+  if (to && from && tv_random(tv_keeps_calls ? 3 : 2))
+    return tv_splice(to, *from), 1;
+  if (!sequence->count || !other->count || !other->calls[0].step->produces ||
+      other->calls[0].step->produces != sequence->calls[0].step->produces)
+    return 0;
+  /* Directly after the constructor, they set up a state for the other calls. */
+  const int goes_first = other->count > 1 && tv_random(2);
+  for (unsigned i = goes_first ? 1 : tv_random(other->count); i < other->count; i++)
+    tv_insert_call(sequence, goes_first ? i : sequence->count, other->calls[i]);
+  return 1;
+}
+
 size_t LLVMFuzzerCustomCrossOver(const uint8_t *data, size_t size, const uint8_t *other_data,
                                  size_t other_size, uint8_t *out, size_t capacity, unsigned seed) {
   static struct tv_sequence other;
@@ -355,14 +370,5 @@ size_t LLVMFuzzerCustomCrossOver(const uint8_t *data, size_t size, const uint8_t
     return 0;
   struct tv_sequence *sequence = tv_begin_mutation(data, size, seed);
   tv_decode(other_data, other_size, &other);
-  struct tv_field *to = tv_pick_field(sequence, "d"), *from = tv_pick_field(&other, "d");
-  if (to && from && tv_random(3))
-    tv_splice(to, *from);
-  else if (sequence->count && other.count && other.calls[0].step->produces &&
-           other.calls[0].step->produces == sequence->calls[0].step->produces)
-    for (unsigned i = tv_random(other.count); i < other.count; i++)
-      tv_insert_call(sequence, sequence->count, other.calls[i]);
-  else
-    return 0;
-  return tv_encode(sequence, out, capacity);
+  return tv_cross_over(sequence, &other) ? tv_encode(sequence, out, capacity) : 0;
 }

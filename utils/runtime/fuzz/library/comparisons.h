@@ -61,6 +61,15 @@ void __wrap___sanitizer_cov_trace_switch(uint64_t value, const uint64_t *cases) 
   log_comparison(__builtin_return_address(0), WITH_CASES, value, 0);
 }
 
+/* INDEX is below compared_count. */
+static const struct comparison *latest_comparison(unsigned index) {
+  return &comparisons[compared[index % (1 << COMPARISON_BITS)]];
+}
+
+static int is_in_change(const struct comparison *c) {
+  return is_changed_code[c->code / CODE_CHUNK % CODE_CHUNKS];
+}
+
 /* Prefers the comparisons that have been chosen rarely, which are usually the deep ones, and those
  * in changed code. */
 static struct comparison pick_comparison(void) {
@@ -68,10 +77,9 @@ static struct comparison pick_comparison(void) {
   uint32_t *least = NULL;
   struct comparison best = {0};
   for (unsigned tries = 2 << tv_random(5); tries--;) {
-    const struct comparison *c =
-        &comparisons[compared[tv_random(compared_count) % (1 << COMPARISON_BITS)]];
+    const struct comparison *c = latest_comparison(tv_random(compared_count));
     uint32_t *own = &uses[c->code * 0x9e3779b1u >> 16];
-    if (is_changed_code[c->code / CODE_CHUNK % CODE_CHUNKS] && tv_random(2))
+    if (is_in_change(c) && tv_random(2))
       return *c;
     if (!least || *own < *least)
       least = own, best = *c;
@@ -163,7 +171,7 @@ static struct checksum_site *repair_checksum(struct tv_sequence *sequence) {
   static struct checksum_site sites[1 << 16];
   struct tv_field *data = tv_pick_field(sequence, "d");
   for (unsigned i = 0; data && i < 2 * compared_count; i++) {
-    const struct comparison *c = &comparisons[compared[i / 2 % (1 << COMPARISON_BITS)]];
+    const struct comparison *c = latest_comparison(i / 2);
     const uint64_t stored = i % 2 ? c->seen : c->other, computed = i % 2 ? c->other : c->seen;
     if (c->kind != WITH_VARIABLE || stored == computed || stored <= UINT8_MAX)
       continue;

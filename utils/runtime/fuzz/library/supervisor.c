@@ -65,9 +65,11 @@ static inline size_t next_executed_block(size_t block) {
 
 #include "comparisons.h"
 #include "environment.h"
+#include "tokens.h"
+#include "variables.h"
+
 #include "schedule.h"
 #include "sweep.h"
-#include "variables.h"
 
 /* Time limits for one execution, in ticks. An entry point processes a whole file. */
 enum { SHORT_LIMIT = 1, NORMAL_LIMIT = 8, LONG_LIMIT = 150, ENTRY_FACTOR = 5 };
