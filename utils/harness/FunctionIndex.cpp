@@ -144,6 +144,8 @@ private:
                                               : D->getBody()};
         std::string Text;
         llvm::raw_string_ostream Facts(Text);
+        if (Var && Work[0])
+          Work[0]->printPretty(Facts, nullptr, Context.getPrintingPolicy());
         for (size_t I = 0; I < Work.size(); ++I) {
           if (const auto *E = dyn_cast_or_null<Expr>(Work[I]))
             addFacts(*E, Facts);
