@@ -43,6 +43,12 @@ TEST(SourceScan, FindsTheBranchThatAsserts) {
             Words{});
 }
 
+TEST(SourceScan, AvoidsTheBranchThatStubsAssert) {
+  EXPECT_EQ(assertionSwitches("#if (X_DEBUG>=1)\n#include <assert.h>\n#else\n"
+                              "#define assert(c) 0 /* no assert */\n#endif\n"),
+            Words{"X_DEBUG"});
+}
+
 TEST(Samples, DecodesOnlyUuencodedFiles) {
   EXPECT_EQ(uudecode("begin 644 a\n#0V%T\n`\nend\n"), "Cat");
   EXPECT_EQ(uudecode("begin x := 1 end"), "begin x := 1 end");

@@ -47,9 +47,12 @@ struct SymbolTable {
     for (const object::SymbolRef &Symbol : File->getBinary()->symbols()) {
       const auto Flags = expectedToOptional(Symbol.getFlags());
       const auto Name = expectedToOptional(Symbol.getName());
-      if (Flags && Name && *Flags & object::SymbolRef::SF_Global)
-        (*Flags & object::SymbolRef::SF_Undefined ? Undefined : Defined)
-            .insert(*Name);
+      if (!Flags || !Name || !(*Flags & object::SymbolRef::SF_Global))
+        continue;
+      if (!(*Flags & object::SymbolRef::SF_Undefined))
+        Defined.insert(*Name);
+      else if (!(*Flags & object::SymbolRef::SF_Weak))
+        Undefined.insert(*Name);
     }
     return *this;
   }
@@ -231,22 +234,32 @@ void FuzzBuild::removeEntryPoint(std::string Name, const std::string &Reason) {
   });
 }
 
-/// Gives each fuzz target and example the helpers that define what it needs.
+/// Gives each fuzz target and example the helpers that define what it needs, or else
+/// the parts of programs.
 void FuzzBuild::addHelpers() {
+  if (L.EntryUnits.empty())
+    return;
+  SymbolTable Library;
+  for (const size_t I : L.unitsFor())
+    Library.add(objectOf(I));
+  StringMap<size_t> Providers;
+  for (const UnitRole Role : {UnitRole::FuzzHelper, UnitRole::Program})
+    for (size_t I = 0; I < L.Units.size(); ++I)
+      if (SymbolTable Own; L.Units[I].Role == Role &&
+                           !Own.add(objectOf(I)).Defined.count("main"))
+        for (const StringRef Name : Own.Defined.keys())
+          if (!Library.Defined.count(Name))
+            Providers.insert({Name, I});
   for (std::vector<size_t> &Own : make_second_range(L.EntryUnits))
-    for (size_t Next = 0;
-         Next < Own.size() && L.Units[Own[0]].Role != UnitRole::Program;
-         ++Next) {
-      SymbolTable Needed;
+    for (SymbolTable Linked; L.Units[Own[0]].Role != UnitRole::Program;) {
       for (const size_t I : Own)
-        Needed.add(objectOf(I));
-      for (size_t I = 0; I < L.Units.size(); ++I)
-        if (L.Units[I].Role == UnitRole::FuzzHelper &&
-            any_of(SymbolTable().add(objectOf(I)).Defined.keys(),
-                   [&](StringRef Name) { return Needed.needs(Name); })) {
-          Own.push_back(I);
-          break;
-        }
+        Linked.add(objectOf(I));
+      const auto Next = find_if(Providers, [&](const auto &Each) {
+        return Linked.needs(Each.first());
+      });
+      if (Next == Providers.end())
+        break;
+      Own.push_back(Next->second);
     }
 }
 
@@ -539,6 +552,9 @@ Error FuzzBuild::buildReproducer(const FaultCandidate &Candidate,
       Flags.push_back(Object);
   // The automaton takes the addresses of inline functions.
   Flags.push_back("-Wl,--unresolved-symbols=ignore-all");
+  // The host may repeat a unit, whose metadata then refers to discarded code.
+  if (!L.hostUnitsFor(Candidate.Entry).empty())
+    Flags.push_back("-Wl,--noinhibit-exec");
   append_range(Flags, Candidate.LinkFlags);
   append_range(Flags, linkFlags());
   return errorOf(runCompiler(std::move(Flags), reproducer(), Caching::No));

@@ -46,6 +46,39 @@ std::set<std::string> variantMacros(const Compilation &Source) {
   return Macros;
 }
 
+/// Returns \p Dir, or a parent if \p Dir has only the build's description, as
+/// `contrib/cmake` does. The files in \p BuildDir are generated.
+std::string enclosingRoot(const std::string &Dir, const std::string &BuildDir,
+                          ArrayRef<CompileCommand> Commands) {
+  StringRef Root = Dir;
+  for (unsigned Level = 0; Level < 3 && Root.size() > 1;
+       ++Level, Root = sys::path::parent_path(Root))
+    for (const CompileCommand &C : Commands)
+      if (const std::string File = realPath(C.File);
+          relativeTo(Root, File) != File &&
+          (BuildDir == Dir || relativeTo(BuildDir, File) == File))
+        return Root.str();
+  return Dir;
+}
+
+/// Returns the directories in which \p Sources would find their headers among \p All.
+std::set<std::string> findIncludeDirs(ArrayRef<std::string> Sources,
+                                      ArrayRef<std::string> All) {
+  std::set<std::string> Names, Dirs;
+  for (const std::string &File : Sources) {
+    const std::string Text = readTrustedFile(File);
+    for (const StringRef Name : headerNamesIn(Text))
+      Names.insert("/" + Name.str());
+  }
+  for (const std::string &Name : Names)
+    for (StringRef Path : All)
+      if (Path.consume_back(Name)) {
+        Dirs.insert(Path.str());
+        break;
+      }
+  return Dirs;
+}
+
 class ProjectPlanner {
 public:
   ProjectPlanner(const CheckRequest &Request, ArrayRef<CompileCommand> Commands,
@@ -63,8 +96,10 @@ public:
     for (const CompileCommand &C : Commands)
       for (BuildTarget &Target : Build.targetsOf(C))
         UsesOfFile[C.File].push_back({&C, std::move(Target)});
-    for (const auto &Entry : UsesOfFile)
+    for (auto &Entry : UsesOfFile) {
+      removeRelinkedPrograms(Entry.second);
       noteTestTargets(Entry.second);
+    }
     P.Duplicates = Commands.size() - UsesOfFile.size();
     for (const auto &Entry : UsesOfFile)
       if (!addFile(Entry.second))
@@ -109,6 +144,28 @@ private:
     return std::nullopt;
   }
 
+  bool lacksMain(const Compilation &Source) const {
+    return !isOtherLanguage(Source.Files[0]) &&
+           definesMain(Source,
+                       Request.deadline(CheckRequest::LibrarySeconds)) == false;
+  }
+
+  /// Removes the use by a program `a-static` if `a` compiles the same variant.
+  static void removeRelinkedPrograms(std::vector<Use> &Uses) {
+    const auto MacrosOf = [](const Use &U) {
+      return variantMacros({{}, U.Command->Flags, "", ""});
+    };
+    erase_if(Uses, [&, All = Uses](const Use &U) {
+      StringRef Name = U.Target.Name;
+      return U.Target.Kind == BuildTarget::Executable &&
+             (Name.consume_back("static") || Name.consume_back("shared")) &&
+             any_of(All, [&](const Use &Other) {
+               return Other.Target.Name == Name.rtrim("-_.") &&
+                      MacrosOf(Other) == MacrosOf(U);
+             });
+    });
+  }
+
   /// Finds the programs whose main() is a test, and the libraries that repeat a
   /// program for its unit tests.
   void noteTestTargets(ArrayRef<Use> Uses) {
@@ -118,6 +175,11 @@ private:
     };
     if (none_of(Uses, IsProgram) || !mayDefine(readTrustedFile(File), "main"))
       return;
+    // A library's file may have a main() for a self-test, which a macro disables.
+    if (!all_of(Uses, IsProgram))
+      if (const auto Source = translate(*find_if(Uses, IsProgram)->Command);
+          Source && lacksMain(*Source))
+        return;
     const bool IsTest = isTestName(nameOf(File)),
                IsInProgram = any_of(Uses, [&](const Use &U) {
                  return IsProgram(U) && !isTestName(U.Target.Name);
@@ -155,10 +217,7 @@ private:
     if (isTestName(Name) || !Target.IsDefault)
       return UnitRole::Test;
     // Small projects compile the library into each test.
-    if (!mayDefine(Text, "main") ||
-        (!isOtherLanguage(Name) &&
-         definesMain(Source, Request.deadline(CheckRequest::LibrarySeconds)) ==
-             false))
+    if (!mayDefine(Text, "main") || lacksMain(Source))
       return UnitRole::Library;
     return isForTests(Target) ? UnitRole::Test : UnitRole::Program;
   }
@@ -268,12 +327,20 @@ private:
     }
     for (const std::string &Dir : Dirs)
       Flags.push_back("-I" + Dir);
-    for (const std::string &File : filesBelow(P.Root)) {
+    const std::vector<std::string> All = filesBelow(P.Root);
+    std::vector<std::string> Files;
+    copy_if(All, std::back_inserter(Files), [&](StringRef File) {
       const std::string Name = relativeTo(P.Root, File);
-      if (!StringRef(Name).contains_insensitive("fuzz") ||
-          isVendoredPath(Name) ||
-          (sys::path::extension(Name) != ".c" && !isCXXFile(Name)) ||
-          Known.count(File) || ruleFor(File, sys::path::stem(File)))
+      return StringRef(Name).contains_insensitive("fuzz") &&
+             !isVendoredPath(Name) &&
+             (api::matches(Name, "*.c *.h") || isCXXFile(Name));
+    });
+    for (const std::string &Dir : findIncludeDirs(Files, All))
+      if (!Dirs.count(Dir))
+        Flags.insert(Flags.end(), {"-idirafter", Dir});
+    for (const std::string &File : Files) {
+      if (sys::path::extension(File) == ".h" || Known.count(File) ||
+          ruleFor(File, sys::path::stem(File)))
         continue;
       const std::string Text = readTrustedFile(File);
       ProjectUnit Unit = {{{File}, Flags, Request.Clang, ""},
@@ -385,7 +452,7 @@ std::optional<Project> loadProject(const CheckRequest &Request) {
     const std::string Dir = sys::path::parent_path(realPath(Database)).str();
     const BuildSystem Build(Dir, Commands);
     if (sys::fs::is_directory(Build.SourceDir))
-      P.Root = realPath(Build.SourceDir);
+      P.Root = enclosingRoot(realPath(Build.SourceDir), Dir, Commands);
     else if (sys::path::parent_path(P.Root) == Dir)
       P.Root = Dir;
     append_range(P.LinkFlags, Build.LinkFlags);

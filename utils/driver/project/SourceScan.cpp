@@ -85,7 +85,7 @@ std::vector<std::string> requiredMacros(StringRef Source) {
 
 std::vector<std::string> assertionSwitches(StringRef Source) {
   std::vector<std::string> Macros;
-  // For each open conditional, the macros that enable this branch and the next.
+  // For each open conditional, the macros that enable this branch and the other.
   std::vector<std::pair<StringRef, StringRef>> Open;
   for (const Directive &D : directivesIn(Source)) {
     if (api::matches(D.Name, "if*"))
@@ -93,19 +93,22 @@ std::vector<std::string> assertionSwitches(StringRef Source) {
     if (Open.empty())
       continue;
     if (api::matches(D.Name, "el*"))
-      Open.back() = {Open.back().second, ""};
+      Open.back() = {Open.back().second,
+                     D.Name == "else" ? Open.back().first : ""};
     if (D.Name == "endif")
       Open.pop_back();
     const auto [Name, Rest] = D.Operands.split('(');
-    const StringRef Body = Rest.split(')').second;
+    const StringRef Body = Rest.split(')').second.split("/*").first;
+    const bool Checks =
+        api::mentions(Body, "assert") || (Name.contains_insensitive("assert") &&
+                                          api::mentions(Body, "if abort"));
     if (D.Name != "define" || !all_of(Name, isIdentifierChar) ||
-        api::mentions(D.Operands, "static") ||
-        !(api::mentions(Body, "assert") ||
-          (Name.contains_insensitive("assert") &&
-           api::mentions(Body, "if abort"))))
+        api::mentions(D.Operands, "static") || (!Checks && Name != "assert"))
       continue;
-    for (const StringRef Macro : make_first_range(Open))
-      if (api::mentions(Macro, "*debug* *assert* *check*") &&
+    // A stub of assert() stands in for the other branch's <assert.h>.
+    for (const auto &[This, Other] : Open)
+      if (const StringRef Macro = Checks ? This : Other;
+          api::mentions(Macro, "*debug* *assert* *check*") &&
           !api::mentions(Macro, "ndebug no* disable* omit have has") &&
           Macro[0] != '_' && Macro == Macro.upper() && Macro != Name &&
           !Body.contains(Macro) && !is_contained(Macros, Macro))
