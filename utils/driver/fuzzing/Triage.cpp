@@ -107,7 +107,21 @@ static bool seemsLegal(const FaultCandidate &C, const api::Usage &Usage) {
          Usage.hasExampleOf(C.CallSites);
 }
 
+/// Returns true if \p Bug may be the faithful execution of a script that loops.
+static bool isInInterpreter(const LibraryBug &Bug) {
+  const FaultCandidate &C = Bug.Trigger;
+  return api::mentions(
+             Bug.Where.Function,
+             "exec execute eval* interp interpret* vm run call while") &&
+         api::mentions(
+             C.Input + " " + join(C.Calls, " "),
+             "while for repeat until goto loop function def define lambda");
+}
+
 void Triage::enqueue(FaultCandidate Candidate) {
+  if (Candidate.Kind == "leak" && !Candidate.Entry.empty() &&
+      L.Harness.findStep(Candidate.Entry)->Entry == api::EntryKind::Program)
+    Candidate.Doubt = "a program may leave its memory to the system";
   if (Candidate.Entry.empty() && Candidate.Doubt.empty())
     Candidate.Doubt = L.Usage.findDeviation(Candidate.CallSites);
   // In a change, the base commit shows whether the calls are legal.
@@ -309,6 +323,10 @@ Triage::reproduce(const FaultCandidate &Candidate,
       if (Fault.Line && Property == "termination")
         Bug.Stacks[0].Frames[0].Line = Fault.Line;
       Companions.push_back(Bug.Where = identifyingFrame(Bug));
+      if (IsHang && isInInterpreter(Bug)) {
+        Bug.Trigger.Doubt = "the input may be a script that does not terminate";
+        Bug.MayEnd = true;
+      }
       if (!IsConsequence)
         Found.push_back(std::move(Bug));
     }
@@ -338,6 +356,9 @@ void Triage::compareWithBase(std::vector<LibraryBug> &Found) {
   // Calls that the base commit handles are legal, however unusual they seem. But a
   // change may add an assertion in order to forbid them.
   const auto MayBeRegression = [](const LibraryBug &Bug) {
+    // A missing free() is on no stack.
+    if (Bug.Trigger.Kind == "leak" && Bug.Trigger.FailedAllocation.empty())
+      return Bug.Trigger.ReachesChange;
     return Bug.FollowsEdit && !Bug.MayEnd && Bug.Property != "errors";
   };
   if (none_of(Found, [&](const LibraryBug &Bug) {
@@ -406,10 +427,10 @@ bool Triage::examineNext() {
     return isRedundant(Candidate);
   });
   // Confirming a hang may take seconds, so it may wait.
-  const auto Priority = [](const FaultCandidate &C) {
-    return std::tuple(C.Doubt.empty(), C.ReachesChange, !C.Entry.empty(),
-                      C.Derivation.empty(), rankOf(C), C.Kind != "hang",
-                      -int(C.Calls.size()));
+  const auto Priority = [&](const FaultCandidate &C) {
+    return std::tuple(C.Doubt.empty(), C.ReachesChange, !Sites.count(C.Site),
+                      !C.Entry.empty(), C.Derivation.empty(), rankOf(C),
+                      C.Kind != "hang", -int(C.Calls.size()));
   };
   const auto Next =
       std::max_element(Pending.begin(), Pending.end(),
@@ -421,7 +442,8 @@ bool Triage::examineNext() {
   const Clock::time_point Begin = Clock::now();
   if (Next == Pending.end() ||
       (!Next->Doubt.empty() &&
-       SpentOnWarnings > std::chrono::seconds(5) + (Begin - Start) / 8))
+       SpentOnWarnings > std::chrono::seconds(5) +
+                             (Begin - Start) / (Next->ReachesChange ? 3 : 8)))
     return false;
   std::vector<LibraryBug> Found =
       reproduce(*Next).value_or(std::vector<LibraryBug>());

@@ -37,7 +37,7 @@ struct LibraryBug {
   bool IsInBase = false; ///< The reproducer also fails before the change.
   /// A function on its stacks has a changed line, at or before that of the frame.
   bool FollowsEdit = false;
-  bool MayEnd = false; ///< It is a hang that is not proved to be infinite.
+  bool MayEnd = false; ///< It is a hang that is not proved to be a bug.
 
   /// Returns false if the harness may have broken an unstated precondition.
   bool isCertain() const { return Trigger.Doubt.empty(); }

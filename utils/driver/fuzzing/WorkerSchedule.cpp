@@ -46,12 +46,12 @@ void WorkerSchedule::advance(const CampaignProgress &Progress, double Seconds) {
         Reported.Discoveries)
       W.LastDiscovery = W.Seconds;
     const bool IsProductive = W.Seconds - W.LastDiscovery < 1 + W.Seconds / 20;
-    const double Weight = (!IsProductive                   ? 1
-                           : W.Mode >= CampaignFuzzTargets ? 8
-                                                           : 4) *
-                          (Reported.Proximity >= CampaignChangedFunction ? 16
-                           : Reported.Proximity                          ? 2
-                                                                         : 1);
+    double Weight = !IsProductive ? 1 : W.Mode >= CampaignFuzzTargets ? 8 : 4;
+    // Discoveries elsewhere are of no use to a worker that has reached the change.
+    if (Reported.Proximity >= CampaignChangedFunction)
+      Weight = Reported.Proximity == CampaignChangedLine ? 48 : 24;
+    else if (Reported.Proximity)
+      Weight *= 2;
     if (std::exchange(W.IsRunning, false)) {
       // The search for command lines takes the first turns of a program.
       if (W.Mode != CampaignPrograms || Reported.Executions)

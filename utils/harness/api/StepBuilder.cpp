@@ -135,6 +135,9 @@ std::string StepBuilder::drawArray(const Convention &C) {
   S.Draws.back().Initializer = (IsInput ? "tv_input(" : "tv_output(") +
                                (IsBytes ? "1" : "sizeof *" + Array) + ", " +
                                flagsOf(C) + ")";
+  if (IsInput && !IsBytes &&
+      mentions(C.Var->Name, "sizes lens lengths offsets strides indices"))
+    S.Doubt = "'" + C.Var->Name + "' may have to describe another argument";
   if (!C.Extent)
     return Array;
   const Variable &Extent = *Call.Parameters[*C.Extent].Var;

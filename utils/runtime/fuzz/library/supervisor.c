@@ -127,8 +127,8 @@ static void execute(const struct tv_sequence *sequence, unsigned limit) {
     if (mode < CampaignFuzzTargets)
       tv_run_setup();
     tv_run_sequence(sequence);
-    /* A program may leave its memory to the system. */
-    if (mode != CampaignPrograms)
+    /* A program may leave its memory to the system. The base commit shows whether it does. */
+    if (mode != CampaignPrograms || reaches_change())
       find_leaks();
   } else if ((uintptr_t)__builtin_frame_address(0) - abandoned_stack < 64 << 20) {
     __asan_unpoison_memory_region((void *)abandoned_stack,
