@@ -359,7 +359,7 @@ private:
     const Clock::time_point Last = std::min(
         Options.HardDeadline, std::max(Options.Within.Deadline, after(3)));
     for (collectCandidates(IsFinal);
-         (IsFinal ? !isOver(Last) : !Stop) && Faults.examineNext();
+         (IsFinal ? !isOver(Last) : !Stop) && Faults.examineNext(IsFinal);
          collectCandidates(IsFinal))
       if (Options.OnBug)
         Faults.announce(Options.IsWanted, Options.OnBug);

@@ -148,7 +148,8 @@ public:
         return std::nullopt;
       readStep(*S);
     }
-    Result.ReachesChange = take("changed", 0);
+    Result.ReachesChange = take("changed", 1);
+    Result.IsInChange = Result.ReachesChange && number(1);
     if (!take("end", 0))
       return std::nullopt;
     if (Result.Doubt.empty())

@@ -40,7 +40,9 @@ struct FaultCandidate {
   /// The latest earlier step that derived an object from another, or changed a
   /// default. If that object is corrupt, most functions fail on it.
   std::string Derivation;
-  bool ReachesChange = false;
+  bool ReachesChange = false; ///< It executes a changed function.
+  bool IsInChange =
+      false; ///< Such a function seems to be among its innermost frames.
   bool HasData = false; ///< It passes a nonempty input.
   /// The size of its longest input that seems to be data for a parser.
   size_t ParsedBytes = 0;

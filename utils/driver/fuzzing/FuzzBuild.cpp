@@ -524,6 +524,7 @@ Error FuzzBuild::buildReproducer(const FaultCandidate &Candidate,
                                  bool ReportsHangs, const Variant &Code) {
   std::vector<std::string> Objects =
       objectsOf(L.unitsFor(Candidate.Entry), Code);
+  (void)sys::fs::create_directory(sys::path::parent_path(reproducer()));
   Compilation Client = {{reproducer() + ".c"}, L.clientFlags(), "", ""};
   if (const std::error_code Failure = writeWholeFile(
           Client.Files[0],
@@ -564,15 +565,17 @@ std::pair<ProcessStatus, std::string>
 FuzzBuild::run(ArrayRef<std::string> Command, ArrayRef<std::string> Environment,
                const Limits &Within, StringRef LogName) const {
   const std::string Log = Dir.file(LogName);
+  const Shown Files =
+      Command[0] == fuzzer()
+          ? Shown{Dir.path(),
+                  "",
+                  {writable("corpus"), writable("candidates"),
+                   writable("state")}}
+          : Shown{sys::path::parent_path(reproducer()).str(), "", {}};
   const ProcessStatus Ended =
       isSandboxOff()
           ? runProcess(Command, writable(""), Log, Within, Environment)
-          : runProcess(inSandbox(Command, Environment,
-                                 {Dir.path(),
-                                  "",
-                                  {writable("corpus"), writable("candidates"),
-                                   writable("state")}}),
-                       "", Log, Within);
+          : runProcess(inSandbox(Command, Environment, Files), "", Log, Within);
   return {Ended, readRegularFile(Log)};
 }
 

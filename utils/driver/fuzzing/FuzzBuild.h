@@ -52,7 +52,7 @@ public:
   llvm::Error buildReproducer(const FaultCandidate &Candidate,
                               bool ReportsHangs, const Variant &Code);
   /// Runs \p Command in the sandbox, and returns what it printed. Thread-safe
-  /// for different \p LogName.
+  /// for different \p LogName. Only fuzzer() sees more than reproducer().
   std::pair<ProcessStatus, std::string>
   run(llvm::ArrayRef<std::string> Command,
       llvm::ArrayRef<std::string> Environment, const Limits &Within,
@@ -60,7 +60,7 @@ public:
 
   Clock::time_point deadline() const { return Deadline; }
   std::string fuzzer() const { return Dir.file("fuzzer"); }
-  std::string reproducer() const { return Dir.file("reproducer"); }
+  std::string reproducer() const { return Dir.file("replay/reproducer"); }
   /// The sandbox may write to "corpus", "candidates" and "state".
   std::string writable(llvm::StringRef Name) const {
     return Dir.file("out/" + Name.str());

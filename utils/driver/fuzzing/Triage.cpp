@@ -422,28 +422,34 @@ size_t Triage::countPendingSites() const {
   return Unseen.size();
 }
 
-bool Triage::examineNext() {
+bool Triage::examineNext(bool IsFinal) {
   erase_if(Pending, [&](const FaultCandidate &Candidate) {
     return isRedundant(Candidate);
   });
+  // A fault that does not involve the change is probably an old one.
+  const auto IsMinor = [&](const FaultCandidate &C) {
+    return (Reviewed && !C.ReachesChange) ||
+           (!C.Doubt.empty() && !C.IsInChange);
+  };
   // Confirming a hang may take seconds, so it may wait.
   const auto Priority = [&](const FaultCandidate &C) {
-    return std::tuple(C.Doubt.empty(), C.ReachesChange, !Sites.count(C.Site),
-                      !C.Entry.empty(), C.Derivation.empty(), rankOf(C),
-                      C.Kind != "hang", -int(C.Calls.size()));
+    const bool IsUnseen = !Sites.count(C.Site);
+    return std::tuple(!IsMinor(C), C.IsInChange && IsUnseen,
+                      IsUnseen && (C.ReachesChange || C.Doubt.empty()),
+                      C.Doubt.empty(), !C.Entry.empty(), C.Derivation.empty(),
+                      rankOf(C), C.Kind != "hang", -int(C.Calls.size()));
   };
   const auto Next =
       std::max_element(Pending.begin(), Pending.end(),
                        [&](const FaultCandidate &A, const FaultCandidate &B) {
                          return Priority(A) < Priority(B);
                        });
-  // Each reproducer is linked with the whole project. Mere warnings must leave the
+  // Each reproducer is linked with the whole project. Minor faults must leave the
   // cores to the fuzzers.
   const Clock::time_point Begin = Clock::now();
   if (Next == Pending.end() ||
-      (!Next->Doubt.empty() &&
-       SpentOnWarnings > std::chrono::seconds(5) +
-                             (Begin - Start) / (Next->ReachesChange ? 3 : 8)))
+      (IsMinor(*Next) && !(IsFinal && Next->Doubt.empty()) &&
+       SpentOnMinorFaults > std::chrono::seconds(5) + (Begin - Start) / 8))
     return false;
   std::vector<LibraryBug> Found =
       reproduce(*Next).value_or(std::vector<LibraryBug>());
@@ -463,8 +469,8 @@ bool Triage::examineNext() {
     return false;
   const FaultCandidate Candidate = std::move(*Next);
   Pending.erase(Next);
-  if (!Candidate.Doubt.empty())
-    SpentOnWarnings += Clock::now() - Begin;
+  if (IsMinor(Candidate))
+    SpentOnMinorFaults += Clock::now() - Begin;
   // Another input may reach the place of an old bug in a new way.
   Site &Known = Sites[Candidate.Site];
   if (!IsReproduced)

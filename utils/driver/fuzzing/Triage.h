@@ -55,7 +55,8 @@ public:
   void enqueue(FaultCandidate Candidate);
   /// Runs the reproducer of the most promising candidate. Returns false if all
   /// their faults are known, with triggers that are at least as convincing.
-  bool examineNext();
+  /// Unless \p IsFinal, it leaves most of the time to the fuzzers.
+  bool examineNext(bool IsFinal);
   /// Returns the number of code addresses of which no fault has been examined.
   size_t countPendingSites() const;
 
@@ -90,7 +91,7 @@ private:
   const bool ProvesHangs;
   Change *const Reviewed;
   const Clock::time_point Start = Clock::now();
-  Clock::duration SpentOnWarnings = {};
+  Clock::duration SpentOnMinorFaults = {};
   llvm::StringMap<Site> Sites;
   std::vector<FaultCandidate> Pending;
   std::vector<LibraryBug> Faults;

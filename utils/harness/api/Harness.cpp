@@ -19,10 +19,12 @@ static const char RunProgram[] = R"(
 /* Runs a program with the words of ARGUMENTS. PATH is its standard input, and replaces @@. */
 static int run_program(int (*entry)(int, char **, char **), const char *name, char *arguments, char *path) {
   extern char **environ;
-  char *argv[33] = {strdup(name)};
+  static char *argv[33]; /* The arguments are not leaks. */
   int argc = 1;
+  argv[0] = strdup(name);
   for (char *word = strtok(arguments, " "); word && argc < 32; word = strtok(NULL, " "))
     argv[argc++] = strdup(strcmp(word, "@@") ? word : path);
+  argv[argc] = NULL;
   dup2(open(path, O_RDONLY), STDIN_FILENO);
   return entry(argc, argv, environ);
 }

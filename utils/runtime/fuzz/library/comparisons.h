@@ -6,7 +6,7 @@
  * width of the comparison. In unoptimized code that is at least the width of int, so libFuzzer
  * misses the fields of one and two bytes. */
 
-enum { COMPARISON_BITS = 12, CODE_CHUNK = 256, CODE_CHUNKS = 1 << 18 };
+enum { COMPARISON_BITS = 12 };
 
 /* The latest operands at each place, by a hash of its address. */
 static struct comparison {
@@ -19,7 +19,6 @@ static const uint64_t *cases_at[1 << COMPARISON_BITS];
 static uint16_t compared[1 << COMPARISON_BITS]; /* The entries of the latest execution. */
 static unsigned compared_count, execution_number;
 static uint64_t comparison_total; /* A reproducible measure of the latest execution's length. */
-static uint8_t is_changed_code[CODE_CHUNKS];
 
 static void forget_comparisons(void) {
   comparison_total = compared_count = 0;
@@ -66,10 +65,6 @@ static const struct comparison *latest_comparison(unsigned index) {
   return &comparisons[compared[index % (1 << COMPARISON_BITS)]];
 }
 
-static int is_in_change(const struct comparison *c) {
-  return is_changed_code[c->code / CODE_CHUNK % CODE_CHUNKS];
-}
-
 /* Prefers the comparisons that have been chosen rarely, which are usually the deep ones, and those
  * in changed code. */
 static struct comparison pick_comparison(void) {
@@ -79,7 +74,7 @@ static struct comparison pick_comparison(void) {
   for (unsigned tries = 2 << tv_random(5); tries--;) {
     const struct comparison *c = latest_comparison(tv_random(compared_count));
     uint32_t *own = &uses[c->code * 0x9e3779b1u >> 16];
-    if (is_in_change(c) && tv_random(2))
+    if (is_in_change(c->code) && tv_random(2))
       return *c;
     if (!least || *own < *least)
       least = own, best = *c;

@@ -15,6 +15,7 @@ struct fault {
   const struct tv_step *step;
   unsigned region; /* Tells apart the red zones of global variables, which a reproducer arranges
                       differently. */
+  int is_in_change;
 };
 
 enum { MAX_FAULTS = 16, MAX_FRAMES = 48 };
@@ -47,13 +48,24 @@ static int is_in_library(const void *code) {
   return library_begin <= (uintptr_t)code && (uintptr_t)code < library_end;
 }
 
+/* Approximates the addresses of the functions that a change under review has edited. */
+enum { CODE_CHUNK = 256, CODE_CHUNKS = 1 << 18 };
+static uint8_t is_changed_code[CODE_CHUNKS];
+
+static int is_in_change(uintptr_t code) { return is_changed_code[code / CODE_CHUNK % CODE_CHUNKS]; }
+
 static uint64_t mix(uint64_t a, uint64_t b) { return ((a ^ a >> 29) + b) * 0x9e3779b97f4a7c15u; }
+
+/* Adds a code address to the hash SITE, whose lowest bit says if one of them is in the change. */
+static uintptr_t extend_site(uintptr_t site, uintptr_t code) {
+  return mix(site, code) << 1 | (site & 1) | is_in_change(code);
+}
 
 /* Hashes the COUNT innermost return addresses. Only the library is known to have frame pointers. */
 static uintptr_t call_site(void **frame, int count) {
   uintptr_t hash = 0;
   for (; count-- && is_in_library(frame[1]); frame = frame[0])
-    hash = mix(hash, (uintptr_t)frame[1]);
+    hash = extend_site(hash, (uintptr_t)frame[1]);
   return hash;
 }
 
@@ -84,11 +96,11 @@ static uintptr_t unwind(enum stack_summary summary) {
     const uintptr_t code =
         summary == FUNCTIONS ? function_at((uintptr_t)frames[i]) : (uintptr_t)frames[i];
     if (result && summary != CYCLE)
-      return mix(mix(0, result), code);
+      return extend_site(extend_site(0, result), code);
     if (!result || code < result)
       result = code;
   }
-  return result;
+  return extend_site(0, result);
 }
 
 static int has_fault(uint64_t site) {
@@ -98,12 +110,13 @@ static int has_fault(uint64_t site) {
   return 0;
 }
 
-static void add_fault(enum fault_kind kind, uintptr_t code) {
-  const uint64_t site = mix(mix(0, code), kind);
+/* PLACE is a result of extend_site(). */
+static void add_fault(enum fault_kind kind, uintptr_t place) {
+  const uint64_t site = mix(mix(0, place), kind);
   if (outcome.is_abandoned || has_fault(site))
     return;
   outcome.count -= outcome.count == MAX_FAULTS;
-  outcome.faults[outcome.count++] = (struct fault){kind, site, tv_current->step, 0};
+  outcome.faults[outcome.count++] = (struct fault){kind, site, tv_current->step, 0, place & 1};
 }
 
 static _Noreturn void abandon_at(uintptr_t stack) {
@@ -153,10 +166,10 @@ static _Noreturn void invalid_access(uintptr_t address, uintptr_t site) {
   void __wrap___asan_report_##name##_noabort(uintptr_t address) {      \
     invalid_access(address, call_site(__builtin_frame_address(0), 2)); \
   }
-#define ON_ARITHMETIC(name)                                          \
-  void __wrap___ubsan_handle_##name(void) {                          \
-    if (tv_in_call)                                                  \
-      add_fault(ARITHMETIC, (uintptr_t)__builtin_return_address(0)); \
+#define ON_ARITHMETIC(name)                                                          \
+  void __wrap___ubsan_handle_##name(void) {                                          \
+    if (tv_in_call)                                                                  \
+      add_fault(ARITHMETIC, extend_site(0, (uintptr_t)__builtin_return_address(0))); \
   }
 #define ON_FATAL(name, kind)                                   \
   void __wrap_##name(void) {                                   \
@@ -179,7 +192,7 @@ static _Noreturn void invalid_access(uintptr_t address, uintptr_t site) {
 static void check_range(const void *begin, size_t size, const void *code) {
   const void *invalid = size > TV_MAX_HEAP_SIZE ? begin : __asan_region_is_poisoned(begin, size);
   if (invalid)
-    invalid_access((uintptr_t)invalid, (uintptr_t)code);
+    invalid_access((uintptr_t)invalid, extend_site(0, (uintptr_t)code));
 }
 
 /* After its own report, AddressSanitizer would perform these writes and corrupt the process. */
@@ -226,7 +239,7 @@ static void on_limit(int is_one_block) {
 
 /* Woven automata call these two functions. */
 void __transver_violation(const char *where) {
-  add_fault(AUTOMATON, (uintptr_t)where);
+  add_fault(AUTOMATON, extend_site(0, (uintptr_t)where));
   abandon();
 }
 static unsigned choices_until_yes;
@@ -259,8 +272,8 @@ static void __transver_on_signal(int number, siginfo_t *info, void *context) {
     if (number == SIGSEGV && address + 4096 - stack < 1 << 20)
       add_fault(STACK, unwind(CYCLE));
     else if (number != SIGABRT)
-      add_fault(MEMORY,
-                code == address || is_in_library((void *)code) ? code : unwind(WITH_CALLER));
+      add_fault(MEMORY, code == address || is_in_library((void *)code) ? extend_site(0, code)
+                                                                       : unwind(WITH_CALLER));
   }
   abandon_at(stack);
 }

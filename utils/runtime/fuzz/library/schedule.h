@@ -160,7 +160,7 @@ static int update_schedule(const uint8_t *data, size_t size, uint64_t time, int 
     is_near_change |= campaign->Proximity[block] >= CampaignChangedFunction;
   }
   for (unsigned i = is_rejected || !reaches_change() ? 0 : compared_count; i--;)
-    if (is_in_change(latest_comparison(i)))
+    if (is_in_change(latest_comparison(i)->code))
       profile_comparison(&a, latest_comparison(i));
   return is_near_change;
 }

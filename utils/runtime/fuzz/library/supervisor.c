@@ -209,7 +209,7 @@ static void write_trace(const struct tv_sequence *sequence, struct fault fault, 
   memset(__start___sancov_cntrs, 0, block_count);
   execute(sequence, NORMAL_LIMIT);
   if (reaches_change())
-    TV_TRACE("changed");
+    TV_TRACE("changed %d", fault.is_in_change);
   TV_TRACE("end");
   fclose(trace);
   trace = NULL;
@@ -275,6 +275,29 @@ static int is_hang(const struct tv_sequence *sequence, struct fault *fault) {
   /* Decompressors and interpreters are often slow, and the driver needs seconds to see that. */
   return outcome.is_slow && (stuck_at || (!is_waiting && (mode < CampaignFuzzTargets ||
                                                           claim_one_of(mix(HANG, age), 2))));
+}
+
+/* Records FAULT unless it is known, and returns true if it did. Variants of a known fault, and
+ * faults that do not involve the change, each get a tenth of the time. */
+static int examine(const uint8_t *data, size_t size, const struct tv_sequence *sequence,
+                   struct fault fault) {
+  enum { PROMISING, VARIANT, UNRELATED };
+  static unsigned spent[UNRELATED + 1];
+  const uint64_t key = mix(fault.site, 4 + reaches_change());
+  const int class = changed_blocks.count && !reaches_change() ? UNRELATED
+                    : fault.kind != HANG && is_claimed(key)   ? VARIANT
+                                                              : PROMISING;
+  if (!strstr(requested_faults, fault_names[fault.kind]) ||
+      (class != PROMISING && spent[class] > 3 * LONG_LIMIT + ticks / 10))
+    return 0;
+  const unsigned start = ticks;
+  claim(key);
+  const int is_recorded =
+      (fault.kind != HANG || is_hang(sequence, &fault)) && is_new(sequence, fault);
+  if (is_recorded)
+    record(data, size, fault);
+  spent[class] += ticks - start;
+  return is_recorded;
 }
 
 /*--- Dividing the time ---*/
@@ -451,13 +474,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
        (!changed_blocks.count || sweep_count < SWEEP_CAPACITY / 64)))
     enqueue_sweep(data, size);
   if (outcome.count) {
-    struct outcome first = outcome;
-    for (struct fault *fault = first.faults; fault < first.faults + first.count; fault++)
-      if (strstr(requested_faults, fault_names[fault->kind]) &&
-          (fault->kind != HANG || is_hang(&sequence, fault)) && is_new(&sequence, *fault)) {
-        record(data, size, *fault);
-        is_rejected = 1;
-      }
+    const struct outcome first = outcome;
+    for (unsigned i = 0; i < first.count; i++)
+      is_rejected |= examine(data, size, &sequence, first.faults[i]);
   }
   /* An input without coverage does not enter the corpus. */
   if (is_rejected) {
