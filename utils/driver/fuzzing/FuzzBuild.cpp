@@ -17,6 +17,7 @@
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Program.h"
+#include <dlfcn.h>
 
 using namespace llvm;
 
@@ -248,7 +249,9 @@ void FuzzBuild::addHelpers() {
       if (SymbolTable Own; L.Units[I].Role == Role &&
                            !Own.add(objectOf(I)).Defined.count("main"))
         for (const StringRef Name : Own.Defined.keys())
-          if (!Library.Defined.count(Name))
+          // A program may replace a function of the C library for itself.
+          if (!Library.Defined.count(Name) &&
+              (Role != UnitRole::Program || !dlsym(RTLD_DEFAULT, Name.data())))
             Providers.insert({Name, I});
   for (std::vector<size_t> &Own : make_second_range(L.EntryUnits))
     for (SymbolTable Linked; L.Units[Own[0]].Role != UnitRole::Program;) {

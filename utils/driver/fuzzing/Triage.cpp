@@ -118,9 +118,13 @@ static bool isInInterpreter(const LibraryBug &Bug) {
              "while for repeat until goto loop function def define lambda");
 }
 
+static bool isLeakOfProgram(const FaultCandidate &C, const api::Harness &H) {
+  return C.Kind == "leak" && !C.Entry.empty() &&
+         H.findStep(C.Entry)->Entry == api::EntryKind::Program;
+}
+
 void Triage::enqueue(FaultCandidate Candidate) {
-  if (Candidate.Kind == "leak" && !Candidate.Entry.empty() &&
-      L.Harness.findStep(Candidate.Entry)->Entry == api::EntryKind::Program)
+  if (isLeakOfProgram(Candidate, L.Harness))
     Candidate.Doubt = "a program may leave its memory to the system";
   if (Candidate.Entry.empty() && Candidate.Doubt.empty())
     Candidate.Doubt = L.Usage.findDeviation(Candidate.CallSites);
@@ -251,6 +255,8 @@ Triage::runReproducer(const FaultCandidate &Candidate,
         "a reproducer did not run to its end; the disk may be full");
     return {};
   }
+  LatestMessages =
+      StringRef(Log).split(EndOfLog).first.split("\n=====").first.str();
   return Log;
 }
 
@@ -323,10 +329,8 @@ Triage::reproduce(const FaultCandidate &Candidate,
       if (Fault.Line && Property == "termination")
         Bug.Stacks[0].Frames[0].Line = Fault.Line;
       Companions.push_back(Bug.Where = identifyingFrame(Bug));
-      if (IsHang && isInInterpreter(Bug)) {
+      if (IsHang && isInInterpreter(Bug))
         Bug.Trigger.Doubt = "the input may be a script that does not terminate";
-        Bug.MayEnd = true;
-      }
       if (!IsConsequence)
         Found.push_back(std::move(Bug));
     }
@@ -365,7 +369,12 @@ void Triage::compareWithBase(std::vector<LibraryBug> &Found) {
         return Bug.isCertain() || MayBeRegression(Bug);
       }))
     return;
+  const std::string Messages = LatestMessages;
   const auto Old = reproduce(Found[0].Trigger, {Reviewed, ""});
+  // The old program may have rejected a new option before it allocated anything.
+  if (isLeakOfProgram(Found[0].Trigger, L.Harness) &&
+      Messages != LatestMessages)
+    return;
   SourceCache Texts;
   const auto LineOf = [&](const LibraryBug &Bug) {
     return withoutBlanks(Texts.line(Bug.Where.File, Bug.Where.Line));
@@ -374,8 +383,9 @@ void Triage::compareWithBase(std::vector<LibraryBug> &Found) {
     if (Old && Old->empty() && MayBeRegression(Bug))
       Bug.Trigger.Doubt.clear();
     // A generated file is the same in both builds.
-    if (!Bug.isCertain() || (Reviewed->isGenerated(Bug.Where.File) &&
-                             Reviewed->timesAdded(LineOf(Bug)) > 0))
+    if ((!Bug.isCertain() && Bug.Trigger.Kind != "leak") ||
+        (Reviewed->isGenerated(Bug.Where.File) &&
+         Reviewed->timesAdded(LineOf(Bug)) > 0))
       continue;
     if (!Old && !Bug.FollowsEdit)
       Bug.Trigger.Doubt =
@@ -431,10 +441,17 @@ bool Triage::examineNext(bool IsFinal) {
     return (Reviewed && !C.ReachesChange) ||
            (!C.Doubt.empty() && !C.IsInChange);
   };
+  // Each reproducer is linked with the whole project. Minor faults must leave the
+  // cores to the fuzzers.
+  const Clock::time_point Begin = Clock::now();
+  const auto IsDue = [&](const FaultCandidate &C) {
+    return !IsMinor(C) || (IsFinal && C.Doubt.empty()) ||
+           SpentOnMinorFaults < std::chrono::seconds(5) + (Begin - Start) / 8;
+  };
   // Confirming a hang may take seconds, so it may wait.
   const auto Priority = [&](const FaultCandidate &C) {
     const bool IsUnseen = !Sites.count(C.Site);
-    return std::tuple(!IsMinor(C), C.IsInChange && IsUnseen,
+    return std::tuple(IsDue(C), !IsMinor(C), C.IsInChange && IsUnseen,
                       IsUnseen && (C.ReachesChange || C.Doubt.empty()),
                       C.Doubt.empty(), !C.Entry.empty(), C.Derivation.empty(),
                       rankOf(C), C.Kind != "hang", -int(C.Calls.size()));
@@ -444,12 +461,7 @@ bool Triage::examineNext(bool IsFinal) {
                        [&](const FaultCandidate &A, const FaultCandidate &B) {
                          return Priority(A) < Priority(B);
                        });
-  // Each reproducer is linked with the whole project. Minor faults must leave the
-  // cores to the fuzzers.
-  const Clock::time_point Begin = Clock::now();
-  if (Next == Pending.end() ||
-      (IsMinor(*Next) && !(IsFinal && Next->Doubt.empty()) &&
-       SpentOnMinorFaults > std::chrono::seconds(5) + (Begin - Start) / 8))
+  if (Next == Pending.end() || !IsDue(*Next))
     return false;
   std::vector<LibraryBug> Found =
       reproduce(*Next).value_or(std::vector<LibraryBug>());

@@ -37,7 +37,7 @@ struct LibraryBug {
   bool IsInBase = false; ///< The reproducer also fails before the change.
   /// A function on its stacks has a changed line, at or before that of the frame.
   bool FollowsEdit = false;
-  bool MayEnd = false; ///< It is a hang that is not proved to be a bug.
+  bool MayEnd = false; ///< It is a hang that is not proved to be infinite.
 
   /// Returns false if the harness may have broken an unstated precondition.
   bool isCertain() const { return Trigger.Doubt.empty(); }
@@ -92,6 +92,8 @@ private:
   Change *const Reviewed;
   const Clock::time_point Start = Clock::now();
   Clock::duration SpentOnMinorFaults = {};
+  /// What the latest reproducer has printed before the report of a sanitizer.
+  std::string LatestMessages;
   llvm::StringMap<Site> Sites;
   std::vector<FaultCandidate> Pending;
   std::vector<LibraryBug> Faults;

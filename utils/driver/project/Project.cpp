@@ -47,17 +47,22 @@ std::set<std::string> variantMacros(const Compilation &Source) {
 }
 
 /// Returns \p Dir, or a parent if \p Dir has only the build's description, as
-/// `contrib/cmake` does. The files in \p BuildDir are generated.
+/// `contrib/cmake` does. The files in \p BuildDir may be generated or downloaded.
 std::string enclosingRoot(const std::string &Dir, const std::string &BuildDir,
                           ArrayRef<CompileCommand> Commands) {
   StringRef Root = Dir;
   for (unsigned Level = 0; Level < 3 && Root.size() > 1;
-       ++Level, Root = sys::path::parent_path(Root))
-    for (const CompileCommand &C : Commands)
-      if (const std::string File = realPath(C.File);
-          relativeTo(Root, File) != File &&
-          (BuildDir == Dir || relativeTo(BuildDir, File) == File))
-        return Root.str();
+       ++Level, Root = sys::path::parent_path(Root)) {
+    const auto IsInside = [&](const CompileCommand &C) {
+      const std::string File = realPath(C.File);
+      return relativeTo(Root, File) != File ||
+             relativeTo(BuildDir, File) != File;
+    };
+    if (sys::fs::exists(Root + "/.git") ||
+        sys::fs::exists(Root + "/.transver") ||
+        size_t(count_if(Commands, IsInside)) > Commands.size() / 4)
+      return Root.str();
+  }
   return Dir;
 }
 

@@ -53,12 +53,13 @@ static void restore_variables(void) {
   restore_range(zeroed, pages.begin + pages.count * pages.size, zeroed->end);
   if (pages.count && mincore(pages.begin, pages.count * pages.size, pages.is_resident))
     memset(pages.is_resident, 1, pages.count);
-  /* Releasing the pages each time would cost more in page faults than it saves. */
-  const int releases = calls++ % 128 == 0;
+  /* Releasing the pages each time would cost more in page faults than it saves. It also resets a
+   * page that was swapped out during an execution. */
+  const int releases =
+      calls++ % 128 == 0 && !madvise(pages.begin, pages.count * pages.size, MADV_DONTNEED);
   for (size_t i = 0; i < pages.count; i++) {
     char *page = pages.begin + i * pages.size;
-    if (pages.is_resident[i] & 1 &&
-        (!releases || !pages.is_zero[i] || madvise(page, pages.size, MADV_DONTNEED)))
+    if (releases ? !pages.is_zero[i] : pages.is_resident[i] & 1)
       restore_range(zeroed, page, page + pages.size);
   }
 }
