@@ -44,9 +44,11 @@ TEST(SourceScan, FindsTheBranchThatAsserts) {
 }
 
 TEST(SourceScan, AvoidsTheBranchThatStubsAssert) {
-  EXPECT_EQ(assertionSwitches("#if (X_DEBUG>=1)\n#include <assert.h>\n#else\n"
-                              "#define assert(c) 0 /* no assert */\n#endif\n"),
-            Words{"X_DEBUG"});
+  EXPECT_EQ(
+      assertionSwitches(
+          "#ifndef DEBUG_H\n#if (X_DEBUG>=1)\n#include <assert.h>\n#else\n"
+          "#define assert(c) 0 /* no assert */\n#endif\n"),
+      Words{"X_DEBUG"});
 }
 
 TEST(Samples, DecodesOnlyUuencodedFiles) {

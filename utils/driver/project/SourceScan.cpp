@@ -85,16 +85,18 @@ std::vector<std::string> requiredMacros(StringRef Source) {
 
 std::vector<std::string> assertionSwitches(StringRef Source) {
   std::vector<std::string> Macros;
-  // For each open conditional, the macros that enable this branch and the other.
-  std::vector<std::pair<StringRef, StringRef>> Open;
+  // The macros that enable this branch, the next one and the previous one.
+  struct Conditional {
+    StringRef This, Next, Previous;
+  };
+  std::vector<Conditional> Open;
   for (const Directive &D : directivesIn(Source)) {
     if (api::matches(D.Name, "if*"))
-      Open.emplace_back(D.testedMacro(), D.testedMacro(/*IsNegated=*/true));
+      Open.push_back({D.testedMacro(), D.testedMacro(/*IsNegated=*/true), ""});
     if (Open.empty())
       continue;
     if (api::matches(D.Name, "el*"))
-      Open.back() = {Open.back().second,
-                     D.Name == "else" ? Open.back().first : ""};
+      Open.back() = {Open.back().Next, "", Open.back().This};
     if (D.Name == "endif")
       Open.pop_back();
     const auto [Name, Rest] = D.Operands.split('(');
@@ -105,9 +107,9 @@ std::vector<std::string> assertionSwitches(StringRef Source) {
     if (D.Name != "define" || !all_of(Name, isIdentifierChar) ||
         api::mentions(D.Operands, "static") || (!Checks && Name != "assert"))
       continue;
-    // A stub of assert() stands in for the other branch's <assert.h>.
-    for (const auto &[This, Other] : Open)
-      if (const StringRef Macro = Checks ? This : Other;
+    // A stub of assert() stands in for the previous branch's <assert.h>.
+    for (const Conditional &C : Open)
+      if (const StringRef Macro = Checks ? C.This : C.Previous;
           api::mentions(Macro, "*debug* *assert* *check*") &&
           !api::mentions(Macro, "ndebug no* disable* omit have has") &&
           Macro[0] != '_' && Macro == Macro.upper() && Macro != Name &&
