@@ -356,6 +356,9 @@ int checkFunctions(const CheckRequest &Request) {
       return IsError;
   }
   const CleanupScope Tidy;
+  // A log has no status line, and the plan of a large build may take a second.
+  if (constexpr size_t ManyFiles = 100; Files.size() > ManyFiles)
+    errs() << "reading the build of " << countOf(Files.size(), "file") << '\n';
   std::optional<Project> P;
   if (const Activity Shown("reading the build", "transver");
       diagnoseUnusableEngine(Request) || !(P = loadProject(Request)))
