@@ -66,10 +66,12 @@ std::string enclosingRoot(const std::string &Dir, const std::string &BuildDir,
   return Dir;
 }
 
-/// Returns the directories in which \p Sources would find their headers among \p All.
-std::set<std::string> findIncludeDirs(ArrayRef<std::string> Sources,
-                                      ArrayRef<std::string> All) {
-  std::set<std::string> Names, Dirs;
+/// Maps the files among \p All that \p Sources seem to include to the directories that
+/// must be searched for them.
+std::map<std::string, std::string> findHeaders(ArrayRef<std::string> Sources,
+                                               ArrayRef<std::string> All) {
+  std::set<std::string> Names;
+  std::map<std::string, std::string> Dirs;
   for (const std::string &File : Sources) {
     const std::string Text = readTrustedFile(File);
     for (const StringRef Name : headerNamesIn(Text))
@@ -78,7 +80,7 @@ std::set<std::string> findIncludeDirs(ArrayRef<std::string> Sources,
   for (const std::string &Name : Names)
     for (StringRef Path : All)
       if (Path.consume_back(Name)) {
-        Dirs.insert(Path.str());
+        Dirs[Path.str() + Name] = Path.str();
         break;
       }
   return Dirs;
@@ -340,9 +342,14 @@ private:
              !isVendoredPath(Name) &&
              (api::matches(Name, "*.c *.h") || isCXXFile(Name));
     });
-    for (const std::string &Dir : findIncludeDirs(Files, All))
-      if (!Dirs.count(Dir))
+    for (const auto &[Header, Dir] : findHeaders(Files, All)) {
+      if (Dirs.insert(Dir).second)
         Flags.insert(Flags.end(), {"-idirafter", Dir});
+      if (const std::string Body = StringRef(Header).drop_back().str() + "c";
+          Body != Header && is_contained(All, Body) &&
+          !is_contained(Files, Body))
+        Files.push_back(Body);
+    }
     for (const std::string &File : Files) {
       if (sys::path::extension(File) == ".h" || Known.count(File) ||
           ruleFor(File, sys::path::stem(File)))
