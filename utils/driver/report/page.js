@@ -465,6 +465,8 @@ showAutomaton(0);
 showFunction(Math.max(0, data.cfas.findIndex(c => c.function === "main")));
 if (!data.cfas.length) byId("cfa").append(make("p", "", "the program defines no functions"));
 byId("show-woven").addEventListener("change", e => byId("source").classList.toggle("no-woven", !e.target.checked));
+// The reader of a counterexample wants to see the program.
+if (violation) byId("show-woven").click();
 byId("theme").addEventListener("click", () => {
   const root = document.documentElement, isDark = root.dataset.theme ? root.dataset.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;
   root.dataset.theme = isDark ? "light" : "dark";
