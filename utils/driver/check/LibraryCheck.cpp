@@ -24,8 +24,9 @@ namespace transver {
 
 namespace {
 
-/// The number of functions up to which proofs come before fuzzing.
-constexpr size_t MaxSmallLibrary = 150;
+/// The numbers of functions up to which proofs come before fuzzing, in named files and
+/// in a whole build.
+constexpr size_t MaxSmallLibrary = 150, MaxSmallBuild = 40;
 
 class LibraryChecker {
 public:
@@ -81,7 +82,9 @@ public:
           Graph.isDefined(F.Name) && !(S && S->Needs.empty()))
         Candidates.insert(F.Name);
     const bool IsSmall = All.size() <= MaxSmallLibrary;
-    if (Proves && IsSmall &&
+    const bool ProvesFirst =
+        L.IsWholeBuild ? All.size() <= MaxSmallBuild : IsSmall;
+    if (Proves && ProvesFirst &&
         !Checker.prove(Units, All,
                        L.Harness.Steps.empty() ? End
                                                : Start + (End - Start) / 5,
@@ -97,11 +100,12 @@ public:
       Options.EarliestEnd =
           End - std::max<Clock::duration>(std::chrono::seconds(20),
                                           (End - Start) / 4);
-    if (!fuzz(Proves && !IsSmall ? End - (End - Start) / 6 : End, End))
+    if (!fuzz(Proves && !ProvesFirst ? End - (End - Start) / 6 : End, End))
       return false;
     printBugs();
     // The second that a campaign leaves over is too short for the provers.
-    if (Proves && (secondsLeft({End}) > 2 || !Tested.Executions) &&
+    if (Proves &&
+        (!ProvesFirst || secondsLeft({End}) > 2 || !Tested.Executions) &&
         ((!isOver(End) && !Checker.prove(Units, All, End, Candidates)) ||
          !Checker.runPortfolio(All, End)))
       return false;

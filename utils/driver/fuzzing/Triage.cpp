@@ -226,7 +226,7 @@ Triage::runReproducer(const FaultCandidate &Candidate,
   // A limit on resident memory starts a thread, which the hang detector would
   // take for one of the program.
   const std::string MemoryLimit =
-      IsHang ? "mmap_limit_mb=2048" : "hard_rss_limit_mb=2048";
+      IsHang ? "mmap_limit_mb=1024" : "hard_rss_limit_mb=1024";
   const StringRef EndOfLog =
       "end-of-reproducer"; // It is missing if the disk is full.
   // The signal makes the sanitizer print the stack of a hang. Uninstrumented code
