@@ -30,6 +30,9 @@ static void save_environment(void) {
   open_streams = dlsym(RTLD_NEXT, "_IO_list_all");
   null_device = open("/dev/null", O_RDWR);
   first_descriptor = null_device + 1;
+  /* A timeout may abandon printf() while it takes or releases the stream's lock. */
+  for (FILE *file = *open_streams; file; file = file->_chain)
+    __fsetlocking(file, FSETLOCKING_BYCALLER);
   atexit(on_process_exit);
   signal(SIGPIPE, SIG_IGN);
   signal(SIGXFSZ, SIG_IGN);
@@ -41,6 +44,7 @@ static void restore_environment(FILE *latest) {
     next = file->_chain;
     if (is_standard(file) || file == trace || (unsigned)fileno(file) < (unsigned)first_descriptor)
       continue;
+    __fsetlocking(file, FSETLOCKING_BYCALLER);
     __fpurge(file);
     fclose(file);
   }

@@ -28,7 +28,7 @@ static struct outcome {
 static jmp_buf recovery;
 static void (*uninstrumented_longjmp)(jmp_buf, int);
 static uintptr_t abandoned_stack;
-static volatile unsigned ticks, start_tick, tick_limit, in_report;
+static volatile unsigned ticks, start_tick, tick_limit, in_report, in_cleanup;
 
 void *__asan_region_is_poisoned(const void *, size_t);
 void *__asan_get_report_address(void);
@@ -258,7 +258,7 @@ static void __transver_on_signal(int number, siginfo_t *info, void *context) {
   const uintptr_t address = (uintptr_t)info->si_addr;
   if (number == SIGALRM) {
     const unsigned elapsed = ++ticks - start_tick;
-    if (tv_in_execution && elapsed > 5000)
+    if ((tv_in_execution || in_cleanup) && elapsed > 5000)
       _exit(EXIT_FAILURE);
     /* Other code may hold a lock. Entry points call much of it, such as operator new. */
     const int may_hold_lock =

@@ -135,6 +135,7 @@ static void execute(const struct tv_sequence *sequence, unsigned limit) {
                                   (uintptr_t)__builtin_frame_address(0) - abandoned_stack);
   }
   tv_in_execution = 0;
+  in_cleanup = 1;
   outcome.is_huge = tv_pumped_size > TV_PADDING;
   /* A fuzz target is written to keep its state, which may be expensive to set up. */
   const int resets =
@@ -147,6 +148,7 @@ static void execute(const struct tv_sequence *sequence, unsigned limit) {
   tv_end_execution();
   if (resets)
     restore_variables();
+  in_cleanup = 0;
 }
 
 #include "minimize.h"
