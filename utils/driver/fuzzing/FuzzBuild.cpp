@@ -251,7 +251,8 @@ void FuzzBuild::addHelpers() {
         for (const StringRef Name : Own.Defined.keys())
           // A program may replace a function of the C library for itself.
           if (!Library.Defined.count(Name) &&
-              (Role != UnitRole::Program || !dlsym(RTLD_DEFAULT, Name.data())))
+              (Role != UnitRole::Program ||
+               !dlsym(RTLD_DEFAULT, Name.str().c_str())))
             Providers.insert({Name, I});
   for (std::vector<size_t> &Own : make_second_range(L.EntryUnits))
     for (SymbolTable Linked; L.Units[Own[0]].Role != UnitRole::Program;) {
