@@ -215,6 +215,9 @@ void printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
   enum Outcome { Proved, Executed, Missed };
   size_t Counts[3] = {};
   std::vector<std::string> Places[3];
+  const FunctionBody *Before = nullptr;
+  std::optional<Outcome> Previous;
+  unsigned First = 0;
   std::set<const FunctionBody *> HasUnprovedCaller;
   for (const CheckedFunction &F : All)
     if (F.status() != IsTrue)
@@ -229,9 +232,11 @@ void printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
     const bool IsMeasured = Known != Coverage.end() && !Known->second.empty();
     const std::string File = relativeTo(realPath("."), Body.RealFile);
     const auto &Parts = Reviewed.linesOf(Body.RealFile);
-    std::optional<Outcome> Previous;
-    for (unsigned Line = Body.Range.First, First = 0; Line <= Body.Range.Last;
-         ++Line) {
+    if (!Before || Before->RealFile != Body.RealFile ||
+        Before->Range.Last + 1 != Body.Range.First)
+      Previous.reset();
+    Before = &Body;
+    for (unsigned Line = Body.Range.First; Line <= Body.Range.Last; ++Line) {
       if (IsMeasured && !Known->second.count(Line))
         continue; // It has no code.
       if (none_of(Parts, [&](const Lines &Part) {
