@@ -304,7 +304,7 @@ private:
                   "-rss_limit_mb=800",
                   "-reload=4",
                   "-entropic_scale_per_exec_time=1"};
-    // The cost of that schedule is quadratic in the size of the corpus.
+    // libFuzzer's entropic schedule takes time quadratic in the corpus's size.
     if (L.IsLarge)
       Run.Tuning.push_back("-entropic=0");
     std::string Log;

@@ -44,7 +44,7 @@ extern const struct basic_block {
 } __start___sancov_pcs[], __stop___sancov_pcs[];
 static uintptr_t library_begin = UINTPTR_MAX, library_end;
 
-/* With this table, libFuzzer would spend up to a tenth of its time on statistics. */
+/* Hides the table of basic blocks from libFuzzer, which would scan it for each new input. */
 void __wrap___sanitizer_cov_pcs_init(void) {}
 
 static int is_in_library(const void *code) {

@@ -91,17 +91,17 @@ static void finish_step(const uint8_t *data, size_t size, uint64_t time, uint32_
 }
 
 /* The input of the latest execution. */
-struct applicant {
+struct executed_input {
   const uint8_t *data;
   uint32_t size, cost;
   struct shared_input *copy; /* Is made on demand. */
 };
 
-static int is_improvement(const struct applicant *a, unsigned index) {
+static int is_improvement(const struct executed_input *a, unsigned index) {
   return !favored[index].input || a->cost < favored[index].cost / 8 * 7;
 }
 
-static void make_favored(struct applicant *a, unsigned index, unsigned block) {
+static void make_favored(struct executed_input *a, unsigned index, unsigned block) {
   struct favored *f = &favored[index];
   const unsigned level = campaign->Proximity[block], cursor = f->input ? 0 : walk.cursor;
   if (!f->input) {
@@ -118,7 +118,7 @@ static void make_favored(struct applicant *a, unsigned index, unsigned block) {
   *f = (struct favored){a->copy, block, a->cost, f->walks, cursor};
 }
 
-static void profile_comparison(struct applicant *a, const struct comparison *c) {
+static void profile_comparison(struct executed_input *a, const struct comparison *c) {
   const int is_below = c->seen < c->other;
   const uint64_t gap = is_below ? c->other - c->seen : c->seen - c->other;
   const unsigned distance = gap ? 2 * (64 - __builtin_clzll(gap)) + is_below : 0;
@@ -148,7 +148,7 @@ static int update_schedule(const uint8_t *data, size_t size, uint64_t time, int 
     walk.cursor = 0;
     walk.other_time += time;
   }
-  struct applicant a = {data, size, cost, NULL};
+  struct executed_input a = {data, size, cost, NULL};
   int is_near_change = 0;
   for (size_t block = 0; (block = next_executed_block(block)) < block_count; block++) {
     const unsigned count = __start___sancov_cntrs[block];
@@ -190,10 +190,10 @@ static int is_walking(void) {
     return 0;
   for (uint64_t tries = 1 << tv_random(level ? 4 : 7), least = UINT64_MAX; tries--;) {
     const unsigned index = pick_favored(level);
-    const uint64_t attention =
+    const uint64_t spent =
         level >= CampaignChangedFunction ? favored[index].walks : effort[favored[index].block];
-    if (attention < least)
-      least = attention, walk.target = index;
+    if (spent < least)
+      least = spent, walk.target = index;
   }
   favored[walk.target].walks++;
   walk.state = IDLE;

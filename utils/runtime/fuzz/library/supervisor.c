@@ -248,7 +248,7 @@ static void pause_hang_detector(int is_paused) {
     __transver_hang_settings = (struct HangSettings){.is_paused = is_paused, .is_test = 1};
 }
 
-static uint64_t stuck_at; /* The loop in which the detector has seen no progress, or 0. */
+static uint64_t stuck_at; /* A hash of the detector's verdict and its loop, or 0. */
 
 /* Ends an infinite execution at the next tick. */
 void __transver_on_hang(const struct HangReply *reply) {

@@ -13,7 +13,7 @@ static struct section {
 static void *(*uninstrumented_memcpy)(void *, const void *, size_t);
 static int (*uninstrumented_memcmp)(const void *, const void *, size_t);
 
-/* The whole pages of the second section, if there are many. Only resident ones are restored. */
+/* The whole pages of transver_bss, if there are many. Only resident ones are restored. */
 static struct {
   char *begin;
   size_t size, count;
