@@ -251,6 +251,21 @@ private:
       D.Parameter->Uses.push_back({Kinds, Callee.str(), Position});
   }
 
+  /// Returns true if \p Call is like `memcpy(to, p, sizeof *p)`, and \p Argument is
+  /// such a `p` that points to a struct.
+  static bool coversOneRecord(const CallExpr &Call, const Expr &Argument) {
+    if (!api::matches(calledName(Call), "memcpy memmove memcmp") ||
+        Call.getNumArgs() != 3)
+      return false;
+    const auto *Size =
+        dyn_cast<UnaryExprOrTypeTraitExpr>(Call.getArg(2)->IgnoreParenCasts());
+    const QualType Pointee =
+        Argument.IgnoreParenCasts()->getType()->getPointeeType();
+    return Size && !Pointee.isNull() && Pointee->isRecordType() &&
+           Pointee->getAsRecordDecl() ==
+               Size->getTypeOfArgument()->getAsRecordDecl();
+  }
+
   /// Records what the context of \p E does with its value.
   void followValue(const Expr &E, Derived D) {
     const Stmt *Parent = Tree.getParent(&E);
@@ -282,7 +297,8 @@ private:
                           api::OptionalString);
       for (unsigned I = 0; I < Call->getNumArgs(); ++I)
         if (Call->getArg(I) == &E)
-          add(D, api::AllUses, calledName(*Call), I);
+          add(coversOneRecord(*Call, E) ? D.without(api::Indexed) : D,
+              api::AllUses, calledName(*Call), I);
     } else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(Parent)) {
       add(D, IsPointer ? api::Indexed : api::Subscript);
       if (IsPointer)

@@ -4,6 +4,7 @@
 #include "harness/api/Names.h"
 #include "harness/api/PublicInterface.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSet.h"
 #include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
@@ -93,39 +94,53 @@ bool areOpposite(StringRef Constructor, StringRef Function) {
          });
 }
 
+/// Returns the name of the constructor \p S without its verb: `db_` for `db_new`,
+/// and `db` for `dbInit2`. Returns an empty string for other steps.
+StringRef classOf(const api::Step &S) {
+  StringRef Name = StringRef(S.Name).rtrim("_0123456789");
+  for (const StringRef Verb : {"new", "create", "alloc", "init"})
+    if (!S.Products.empty() && api::mentions(Name, Verb) &&
+        Name.consume_back_insensitive(Verb))
+      return Name;
+  return "";
+}
+
 /// Returns true if \p Producer makes one of several classes that share a C type,
 /// as `db_reader_new` does beside `db_writer_new`, and \p Function is not named
 /// after that class.
 bool isOfOtherClass(const api::Harness &H, const api::Step *Producer,
                     StringRef Function) {
-  const auto ClassOf = [](const api::Step &S) {
-    return !S.Products.empty() && api::matches(S.Name, "*_new *_create *_alloc")
-               ? StringRef(S.Name).rsplit('_').first.str() + "_"
-               : "";
-  };
-  if (!Producer || ClassOf(*Producer).empty())
+  if (!Producer || classOf(*Producer).empty())
     return false;
-  std::string Required;
-  unsigned Destructors = 0;
+  StringRef Required;
+  StringSet<> WithDestructor;
   for (const api::Step &S : H.Steps) {
-    const std::string Class = ClassOf(S);
+    const StringRef Class = classOf(S);
     if (Class.empty() || S.Products[0].Type != Producer->Products[0].Type)
       continue;
-    Destructors += H.findStep(Class + "free") ||
-                   H.findStep(Class + "destroy") ||
-                   H.findStep(Class + "delete");
+    for (const char *Verb : {"free", "destroy", "delete", "end", "Free",
+                             "Destroy", "Delete", "End"})
+      if (H.findStep(Class.str() + Verb))
+        WithDestructor.insert(Class);
     if (Class.size() > Required.size() &&
-        Function.take_front(Class.size()) == Class)
+        StringRef(Function.str() + "_").take_front(Class.size()) == Class)
       Required = Class;
   }
-  return Destructors > 1 && Required != ClassOf(*Producer);
+  return WithDestructor.size() > 1 && Required != classOf(*Producer);
+}
+
+bool hasGuessedSize(const api::Draw &D) {
+  return api::matches(
+      D.Initializer,
+      "tv_input(*TV_GUESSED* tv_output(*TV_GUESSED* tv_zeroed(*TV_GUESSED*");
 }
 
 bool isParserInput(const api::Step &S, const api::Draw &D) {
   // Bytes without a length may have a fixed size that only a comment states.
   const bool MayHaveFixedSize =
-      StringRef(D.Initializer).contains("tv_string") &&
-      !StringRef(D.Spelling).contains_insensitive("char");
+      hasGuessedSize(D) ||
+      (StringRef(D.Initializer).contains("tv_string") &&
+       !StringRef(D.Spelling).contains_insensitive("char"));
   return (S.IsParser || S.Function.empty() ||
           api::mentions(S.Function, "parse* decode load read scan from")) &&
          D.Field == 'd' && !MayHaveFixedSize &&
@@ -203,6 +218,8 @@ private:
 
   Spelled readBuffer(const api::Draw &D) {
     const int64_t Size = number(1);
+    Result.HasGuessedBuffer |=
+        D.Initializer == "tv_element()" && Previous->Products.empty();
     std::string Value = Size ? formatv("calloc(1, {0})", Size).str()
                              : "empty_block()",
                 Brief = D.Field == 'd' ? "\"\"" : "";
@@ -262,17 +279,27 @@ private:
       (Value ? Result.Doubt : DoubtOfLastCall) = formatv(
           "{0} may require a valid '{1}'",
           S.Function.empty() ? "the library" : S.Function + "()", D.Name);
+    // The supervisor recognizes only the accesses that are near such a buffer.
+    if (Result.Kind == "memory" && (Value < 0 || Value > 1) &&
+        api::mentions(D.Name, "*stride *pitch rowbytes linesize") &&
+        any_of(S.Draws, hasGuessedSize))
+      Result.Doubt = "'" + D.Name + "' may have to describe another argument";
     return D.Choices.empty() ? Value == INT64_MIN ? "INT64_MIN" : itostr(Value)
                              : D.Choices[size_t(Value) % D.Choices.size()];
   }
 
-  std::string readObject(const api::Step &S) {
+  std::string readObject(const api::Step &S, const api::Draw &D) {
     const Handle &Object = Handles[number(1)];
     if (areOpposite(Object.Producer, S.Function))
       Result.Doubt = "the object may only work in the other direction";
     if (isOfOtherClass(H, H.findStep(Object.Producer), S.Function))
       Result.Doubt =
           "the object may be of another class than the function expects";
+    // Nothing in a signature tells a copy constructor from an assignment.
+    if (Result.Kind == "leak" && Object.IsInPlace &&
+        api::mentions(S.Function, "*copy clone dup* move") &&
+        api::mentions(D.Name, "dest* dst* to out* target copy new*"))
+      Result.Doubt = S.Function + "() may require an object that is not in use";
     return Object.Code;
   }
 
@@ -289,7 +316,7 @@ private:
                  })
                  .str();
     else if (take("object", 1))
-      Text = readObject(S);
+      Text = readObject(S, D);
     else if (take("alias", 0))
       Text = PassedMember = substitute(D.Alias);
     else
@@ -310,6 +337,8 @@ private:
          (!Previous->Products.empty() &&
           !api::isConstructorName(Previous->Function))))
       Result.Derivation = Previous->Name;
+    if (HasFailedSetup)
+      Result.Doubt = "the library may be unusable after its set-up has failed";
     Previous = &S;
     Result.CallSites.push_back({S.Name, {}});
     if (S.Entry != api::EntryKind::None)
@@ -342,10 +371,10 @@ private:
       Body += "  free(" + Handles[number(1)].Code + ");\n";
     for (const api::Product &P : S.Products)
       if (take("result", 1))
-        Handles[number(1)] = {P.Expression[0] == '*'
-                                  ? "(" + substitute(P.Expression) + ")"
-                                  : substitute(P.Expression),
-                              S.Function};
+        Handles[number(1)] = {
+            P.Expression[0] == '*' ? "(" + substitute(P.Expression) + ")"
+                                   : substitute(P.Expression),
+            S.Function, StringRef(P.Flags).contains("TV_IN_PLACE")};
   }
 
   void emitCall(const api::Step &S, int64_t FailingAllocation) {
@@ -353,12 +382,16 @@ private:
     if (S.Entry == api::EntryKind::FuzzTarget)
       Brief = S.Function + ": " + Brief;
     if (S.Entry == api::EntryKind::Program) {
-      const StringRef Line = StringRef(Values["arguments"].Brief).trim('"');
+      StringRef Line = Values["arguments"].Brief;
+      if (!Line.contains("\" + "))
+        Line = Line.trim('"');
       Brief = formatv("{0} {1}{2}, where @@ holds {3}", S.Function, Line,
                       Line.contains("@@") ? "" : " < @@", Values["file"].Brief);
     }
     if (FailingAllocation) {
       Result.FailedAllocation = Words[1].str();
+      HasFailedSetup = S.IsSetup || (S.Needs.empty() && S.Products.empty() &&
+                                     api::mentions(S.Function, "use enable"));
       Body += "  failing_allocation = " + itostr(FailingAllocation) + ";\n";
       Brief += ", whose allocation " + itostr(FailingAllocation) + " fails";
     }
@@ -427,11 +460,12 @@ private:
   FaultCandidate Result;
   std::string Globals, Body, DoubtOfLastCall, PassedMember;
   const api::Step *Previous = nullptr;
-  bool HasAdvanced = false;
+  bool HasAdvanced = false, HasFailedSetup = false;
   StringMap<Spelled> Values;
   StringMap<unsigned> Counters;
   struct Handle {
     std::string Code, Producer;
+    bool IsInPlace = false;
   };
   std::map<int64_t, Handle> Handles;
 };

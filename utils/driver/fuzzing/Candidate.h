@@ -44,6 +44,9 @@ struct FaultCandidate {
   bool IsInChange =
       false; ///< Such a function seems to be among its innermost frames.
   bool HasData = false; ///< It passes a nonempty input.
+  /// It passes made-up bytes for a `void *` without a length, other than to a
+  /// constructor. The library may expect a certain struct there.
+  bool HasGuessedBuffer = false;
   /// The size of its longest input that seems to be data for a parser.
   size_t ParsedBytes = 0;
   /// Identifies the first parameter that gets a huge or negative number, if

@@ -40,12 +40,14 @@ static const SourceLine &identifyingFrame(const LibraryBug &Bug) {
                              });
   }
   // Unrelated bugs share the wrappers that allocate, copy and free.
-  const StringRef Wrappers =
-      Bug.Trigger.Kind == "leak" ? "*alloc *dup new create" : "*dup *cpy xfree";
-  const auto *Found = find_if(Frames, [&](const SourceLine &Frame) {
-    return !api::mentions(Frame.Function, Wrappers);
-  });
-  return Found == Frames.end() ? Frames.front() : *Found;
+  const bool IsLeak = Bug.Trigger.Kind == "leak";
+  for (const StringRef Wrappers :
+       {IsLeak ? "*alloc *dup new create" : "*dup *cpy xfree",
+        IsLeak ? "*alloc *dup" : ""})
+    for (const SourceLine &Frame : Frames)
+      if (!api::mentions(Frame.Function, Wrappers))
+        return Frame;
+  return Frames.front();
 }
 
 /// Returns true if \p A and \p B probably have one cause.
@@ -98,7 +100,8 @@ static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
 /// minimal, they succeed with less input, or without the failed allocation.
 static bool seemsLegal(const FaultCandidate &C, const api::Usage &Usage) {
   constexpr size_t MinParsedBytes = 4, MaxParsingCalls = 4;
-  if (!C.ExtremeArgument.empty())
+  if (!C.ExtremeArgument.empty() ||
+      (C.HasGuessedBuffer && C.FailedAllocation.empty()))
     return false;
   if (C.CallSites.size() <= MaxParsingCalls &&
       (C.ParsedBytes >= MinParsedBytes || !C.FailedAllocation.empty()))
@@ -350,6 +353,17 @@ void Triage::compareWithOwnBuild(LibraryBug &Bug) {
     if (const auto Plain = reproduce(Bug.Trigger, {nullptr, Bug.Where.File});
         Plain && Plain->empty())
       Bug.Trigger.Doubt = "not with the project's " + Level;
+  // Self-checks that no build enables fall out of date.
+  for (const SourceLine &Frame : Bug.Stacks[0].Frames)
+    if (!L.AssertionFlags.empty() && Bug.Property != "errors" &&
+        api::mentions(Frame.Function, "assert* check* verify validate dump") &&
+        !Graph.isDefined(Frame.Function) &&
+        any_of(L.Units, [&](const ProjectUnit &U) {
+          return U.Role == UnitRole::Library && U.isChecked() &&
+                 sys::fs::equivalent(U.file(), Frame.File);
+        }))
+      Bug.Trigger.Doubt =
+          Frame.Function + "() exists only with " + join(L.AssertionFlags, " ");
   if (const std::string Name = Build.findAmbiguousSymbol(Bug.Stacks[0].Frames);
       !Name.empty())
     Bug.Trigger.Doubt = "several libraries define '" + Name + "'";
