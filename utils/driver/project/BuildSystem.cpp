@@ -132,6 +132,8 @@ void BuildSystem::readCMakeInstallScript(const std::string &Subdir) {
   for (const StringRef Command : drop_begin(split(Script, "file(INSTALL "))) {
     InstallsFiles = true;
     const auto [Options, Files] = Command.split(')').first.split(" FILES");
+    if (Options.contains("/bin\" TYPE EXECUTABLE"))
+      InstalledPrograms.insert(targetNamed(Files.trim(" \n\"")).Name);
     if (Options.contains("/include"))
       for (const StringRef Path : split(Files, "\""))
         if (sys::path::is_absolute(Path))
@@ -155,6 +157,8 @@ void BuildSystem::readMesonInfo() {
   for (const auto &Entry : Installed) {
     const StringRef From = Entry.first;
     InstallsFiles = true;
+    if (StringRef(textOf(Installed, From)).contains("/bin/"))
+      InstalledPrograms.insert(targetNamed(From).Name);
     if (StringRef(textOf(Installed, From)).contains("/include"))
       InstalledHeaders +=
           realPath(From) + (sys::fs::is_directory(From) ? "/* " : " ");

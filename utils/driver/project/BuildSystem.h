@@ -11,6 +11,7 @@
 
 #include "driver/support/CompileCommands.h"
 #include "llvm/ADT/StringMap.h"
+#include "llvm/ADT/StringSet.h"
 
 namespace transver {
 
@@ -37,7 +38,8 @@ struct BuildSystem {
   std::string SourceDir;
   /// The flags for the external libraries of all targets.
   std::vector<std::string> LinkFlags;
-  std::string InstalledHeaders; ///< Patterns for api::matches().
+  std::string InstalledHeaders;        ///< Patterns for api::matches().
+  llvm::StringSet<> InstalledPrograms; ///< The names of those that go to `bin`.
   bool InstallsFiles = false, InstallsHeaders = false;
 
 private:

@@ -97,7 +97,8 @@ public:
     const std::string RulesFile =
         projectFileOf({{P.Root + "/file"}, {}, "", ""});
     RulesDir = sys::path::parent_path(RulesFile).str();
-    if (!(Rules = readProjectFile(RulesFile)))
+    if (!(Rules = readProjectFile(RulesFile)) ||
+        !findClang(clangPath(Request.Clang), Clang))
       return false;
     MapVector<StringRef, std::vector<Use>> UsesOfFile;
     for (const CompileCommand &C : Commands)
@@ -105,6 +106,10 @@ public:
         UsesOfFile[C.File].push_back({&C, std::move(Target)});
     for (auto &Entry : UsesOfFile) {
       removeRelinkedPrograms(Entry.second);
+      for (const Use &U : Entry.second)
+        if (Build.InstalledPrograms.count(U.Target.Name) &&
+            !isForTests(U.Target))
+          ProgramDirs.insert(sys::path::parent_path(nameOf(Entry.first)));
       noteTestTargets(Entry.second);
     }
     P.Duplicates = Commands.size() - UsesOfFile.size();
@@ -113,8 +118,11 @@ public:
         return false;
     if (!has(UnitRole::Library))
       addHeaderOnlyLibraries();
-    if (P.checkedSources().empty())
+    if (P.checkedSources().empty()) {
+      if (!ProblemOfTest.empty())
+        return reportFailure(ProblemOfTest);
       promoteTests();
+    }
     addUnbuiltFuzzTargets();
     if (!has(UnitRole::FuzzTarget) && !has(UnitRole::Program))
       chooseExamples();
@@ -180,11 +188,14 @@ private:
     const auto IsProgram = [](const Use &U) {
       return U.Target.Kind == BuildTarget::Executable;
     };
-    if (none_of(Uses, IsProgram) || !mayDefine(readTrustedFile(File), "main"))
+    if (none_of(Uses, IsProgram) ||
+        all_of(Uses, [&](const Use &U) { return isForTests(U.Target); }) ||
+        !mayDefine(readTrustedFile(File), "main"))
       return;
     // A library's file may have a main() for a self-test, which a macro disables.
     if (!all_of(Uses, IsProgram))
-      if (const auto Source = translate(*find_if(Uses, IsProgram)->Command);
+      if (const auto Source =
+              expectedToOptional(translate(*find_if(Uses, IsProgram)->Command));
           Source && lacksMain(*Source))
         return;
     const bool IsTest = isTestName(nameOf(File)),
@@ -193,7 +204,7 @@ private:
                });
     for (const Use &U : Uses)
       if (IsProgram(U)
-              ? IsTest
+              ? IsTest && !Build.InstalledPrograms.count(U.Target.Name)
               : IsInProgram && U.Target.Kind == BuildTarget::StaticLibrary)
         TestTargets.insert(U.Target.Name);
   }
@@ -210,16 +221,18 @@ private:
       return Target.Kind == BuildTarget::Executable || isTestName(Name)
                  ? UnitRole::Ignored
                  : UnitRole::Vendored;
+    // Installed programs, and the code that they share, may lie in `examples`.
+    const StringRef Dir = sys::path::parent_path(Name);
+    const bool IsAmongTests = isTestName(Dir) && !ProgramDirs.count(Dir);
     // A library may well have a file called `sample.c`.
     if (Target.Kind < BuildTarget::Executable)
-      return isTestName(sys::path::parent_path(Name)) || isForTests(Target)
-                 ? UnitRole::Test
-                 : UnitRole::Library;
+      return IsAmongTests || isForTests(Target) ? UnitRole::Test
+                                                : UnitRole::Library;
     const std::string Text = readTrustedFile(Source.Files[0]);
     if (mayDefine(Text, FuzzEntryPoint))
       return UnitRole::FuzzTarget;
     if (Target.Kind == BuildTarget::Executable && !isForTests(Target) &&
-        !isTestName(sys::path::parent_path(Name)))
+        !IsAmongTests)
       return UnitRole::Program;
     if (isTestName(Name) || !Target.IsDefault)
       return UnitRole::Test;
@@ -229,13 +242,13 @@ private:
     return isForTests(Target) ? UnitRole::Test : UnitRole::Program;
   }
 
-  std::optional<Compilation> translate(CompileCommand C) const {
+  Expected<Compilation> translate(CompileCommand C) const {
     if (isOtherLanguage(C.File))
       C.Flags =
           selectFlags(C.Flags, "-D* -U* -I* -i* -std=* -fno-rtti "
                                "-fno-exceptions -f*signed-char -fshort-*");
-    else if (!translateForClang(clangPath(Request.Clang), C))
-      return std::nullopt;
+    else if (Error E = translateForClang(Clang, C))
+      return E;
     append_range(C.Flags, Request.ClangFlags);
     return Compilation{{C.File}, C.Flags, Request.Clang, databaseOf(Request)};
   }
@@ -251,9 +264,18 @@ private:
       const std::optional<UnitRole> Rule = ruleFor(File, U->Target.Name);
       if (Rule == UnitRole::Ignored || (First && Rank.first))
         continue;
-      const std::optional<Compilation> Source = translate(*U->Command);
-      if (!Source)
-        return false;
+      Expected<Compilation> Source = translate(*U->Command);
+      if (!Source) {
+        const std::string Problem = toString(Source.takeError());
+        if (Rule ? Rule != UnitRole::Test
+                 : !Rank.first &&
+                       !isTestName(sys::path::parent_path(nameOf(File))))
+          return reportFailure(Problem +
+                               "; to go on without the file, add 'project " +
+                               nameOf(File) + " is ignored' to .transver");
+        ProblemOfTest = Problem;
+        continue;
+      }
       if (First && targetOfFlags(Source->ClangFlags) !=
                        targetOfFlags(First->Source.ClangFlags))
         return reportFailure(
@@ -338,9 +360,11 @@ private:
     std::vector<std::string> Files;
     copy_if(All, std::back_inserter(Files), [&](StringRef File) {
       const std::string Name = relativeTo(P.Root, File);
-      return StringRef(Name).contains_insensitive("fuzz") &&
-             !isVendoredPath(Name) &&
-             (api::matches(Name, "*.c *.h") || isCXXFile(Name));
+      return !isVendoredPath(Name) &&
+             (api::matches(Name, "*.c *.h") || isCXXFile(Name)) &&
+             (StringRef(Name).contains_insensitive("fuzz") ||
+              (api::mentions(Name, "harness*") &&
+               mayDefine(readTrustedFile(File), FuzzEntryPoint)));
     });
     for (const auto &[Header, Dir] : findHeaders(Files, All)) {
       if (Dirs.insert(Dir).second)
@@ -403,8 +427,11 @@ private:
   const BuildSystem &Build;
   Project &P;
   std::optional<ProjectRules> Rules;
-  std::string RulesDir;
+  std::string RulesDir, Clang;
+  /// Why the flags of some test cannot be translated; empty if all can.
+  std::string ProblemOfTest;
   StringSet<> TestTargets;
+  StringSet<> ProgramDirs; ///< The source directories of installed programs.
   bool HasSharedLibrary = false;
 };
 

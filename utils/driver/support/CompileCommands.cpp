@@ -274,8 +274,11 @@ bool useCompileCommands(Compilation &Source) {
       if (Listed.File != Full || isOtherLanguage(Full))
         continue;
       CompileCommand U = Listed;
-      if (!translateForClang(clangPath(Source.Clang), U))
+      std::string Clang;
+      if (!findClang(clangPath(Source.Clang), Clang))
         return false;
+      if (Error E = translateForClang(Clang, U))
+        return reportFailure(toString(std::move(E)));
       if (!Found)
         Found = std::move(U);
       else if (targetOfFlags(U.Flags) != targetOfFlags(Found->Flags))

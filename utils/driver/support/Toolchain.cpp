@@ -69,6 +69,11 @@ StringRef valueInLog(StringRef Log, const Twine &Key) {
   return Log.split(("\n" + Key).str()).second.split('\n').first.trim();
 }
 
+struct Translation {
+  FlagList Flags;
+  std::string Problem = {}; ///< If not empty, why there are no flags.
+};
+
 /// Derives Clang's flags for one compiler and one set of flags.
 class CompilerQuery {
 public:
@@ -78,28 +83,32 @@ public:
         Name(join(Compiler, " ")), BuildDir(Command.Directory),
         Given(std::move(Given)) {}
 
-  /// Returns the flags, or nothing after reporting an error.
-  std::optional<FlagList> translate() {
+  Translation translate() {
     const std::optional<CacheKey> Key = keyOfQuery();
     if (Key && readCache(*Key))
-      return Given;
-    if (!Dir.createOrReport() || !writeProbe() || !identify())
-      return std::nullopt;
+      return {Given};
+    if (!writeProbe() || !identify())
+      return {{}, Problem};
     addTarget();
     for (const std::string &Flag : Given)
       Result.push_back(Flag == "-fsingle-precision-constant"
                            ? "-cl-single-precision-constant"
                            : Flag);
     if (!dropRejectedFlags() || !matchDataModel())
-      return std::nullopt;
+      return {{}, Problem};
     addHeaders();
     addIntegerTypes();
     if (Key && Result == Given)
       writeCache(*Key, "");
-    return Result;
+    return {Result};
   }
 
 private:
+  bool reject(const Twine &Message) {
+    Problem = Message.str();
+    return false;
+  }
+
   /// Returns the key under which the cache notes that Clang needs no other flags.
   /// A wrapper has none, because the compiler behind it may change unnoticed.
   std::optional<CacheKey> keyOfQuery() const {
@@ -120,11 +129,14 @@ private:
   }
 
   bool writeProbe() {
+    if (const std::error_code Failure = Dir.create())
+      return reject("cannot create a temporary directory: " +
+                    Failure.message());
     std::string Text = "enum e { E };\nchar probe[] = {'<', 'T', 'V', '>'";
     for (const auto &Probe : DataModelProbes)
       Text += std::string(", '0' + (") + Probe.second + ")";
     return !writeWholeFile(Dir.file("probe.c"), Text + "};\n") ||
-           reportFailure("cannot write to '" + Dir.path() + "'");
+           reject("cannot write to '" + Dir.path() + "'");
   }
 
   /// Runs \p Command on the probe, and stores its messages in Log.
@@ -194,13 +206,13 @@ private:
     else if (api::matches(sys::path::filename(Name), "arm-none-eabi-gcc*"))
       assumeArmEmbeddedGCC();
     else
-      return reportFailure(Failure + "it is not installed");
+      return reject(Failure + "it is not installed");
     Macros = macrosOf(Compiler, Given);
     Configuration = Log;
     if (!Macros.empty())
       Model = measure(Compiler, Given);
     return (!Model.empty() && !valueInLog(Configuration, "Target:").empty()) ||
-           reportFailure(Failure + firstError());
+           reject(Failure + firstError());
   }
 
   void addTarget() {
@@ -262,9 +274,9 @@ private:
         const bool IsOwn = !macro("__clang__").empty() && !ClangModel.empty();
         if (!IsOwn && (IsEssential || (!api::matches(Flag, HarmlessFlags) &&
                                        !isOptimization(Flag))))
-          return reportFailure(
-              "Clang does not support the flag '" + Flag + "' of '" + Name +
-              "', which may change the meaning of the program");
+          return reject("Clang does not support the flag '" + Flag + "' of '" +
+                        Name +
+                        "', which may change the meaning of the program");
         erase_if(Result, [&](StringRef Each) { return Each == Flag; });
         if (Noted.insert(Flag).second)
           Dropped.push_back(Flag);
@@ -290,11 +302,10 @@ private:
     const std::string Failure =
         "Clang cannot compile for the target of '" + Name + "': ";
     if (ClangModel.empty())
-      return reportFailure(Failure + firstError());
+      return reject(Failure + firstError());
     for (size_t I = 0; I < Model.size(); ++I)
       if (Model[I] != ClangModel[I])
-        return reportFailure(Failure + "they disagree on " +
-                             DataModelProbes[I].first);
+        return reject(Failure + "they disagree on " + DataModelProbes[I].first);
     return true;
   }
 
@@ -364,7 +375,7 @@ private:
   const FlagList Given;
   FlagList Result;
   TemporaryDirectory Dir;
-  std::string Log, Configuration, Optimizations;
+  std::string Problem, Log, Configuration, Optimizations;
   std::string Macros, ClangMacros, Model, ClangModel;
 };
 
@@ -391,20 +402,21 @@ FlagList withoutDependencyOutput(const FlagList &Flags) {
 
 } // namespace
 
-bool translateForClang(StringRef Clang, CompileCommand &Command) {
-  static std::map<std::pair<FlagList, FlagList>, std::optional<FlagList>> Known;
+Error translateForClang(StringRef Clang, CompileCommand &Command) {
+  static std::map<std::pair<FlagList, FlagList>, Translation> Known;
   const FlagList Flags =
       selectFlags(withoutDependencyOutput(Command.Flags), "-fplugin*", false);
   const FlagList Given = selectFlags(selectFlags(Flags, PortableFlags, false),
                                      DiagnosticFlags, false);
   const auto [Entry, IsNew] = Known.try_emplace({Command.Compiler, Given});
-  if (std::string Path; IsNew && findClang(Clang, Path))
-    Entry->second = CompilerQuery(Path, Command, Given).translate();
-  if (!Entry->second)
-    return false;
-  Command.Flags = *Entry->second;
+  if (IsNew)
+    Entry->second = CompilerQuery(Clang.str(), Command, Given).translate();
+  if (!Entry->second.Problem.empty())
+    return createStringError(inconvertibleErrorCode(),
+                             Twine(Entry->second.Problem));
+  Command.Flags = Entry->second.Flags;
   append_range(Command.Flags, selectFlags(Flags, PortableFlags));
-  return true;
+  return Error::success();
 }
 
 } // namespace transver

@@ -11,13 +11,14 @@
 #define TRANSVER_DRIVER_SUPPORT_TOOLCHAIN_H
 
 #include "driver/support/CompileCommands.h"
+#include "llvm/Support/Error.h"
 
 namespace transver {
 
-/// Replaces Command.Flags by flags with which \p Clang reads a file as
-/// Command.Compiler does. Reports an error and returns false if that compiler
-/// cannot be identified or imitated. Not thread-safe.
-bool translateForClang(llvm::StringRef Clang, CompileCommand &Command);
+/// Replaces Command.Flags by flags with which the executable \p Clang reads a file as
+/// Command.Compiler does. Fails if that compiler cannot be identified or imitated.
+/// Not thread-safe.
+llvm::Error translateForClang(llvm::StringRef Clang, CompileCommand &Command);
 
 } // namespace transver
 
