@@ -131,11 +131,15 @@ public:
   }
 
 private:
+  mutable llvm::StringMap<std::string> RealPaths;
+
   std::string pathOf(SourceLocation At) const {
-    SmallString<128> Path;
-    return llvm::json::fixUTF8(
-        llvm::sys::fs::real_path(SM.getFilename(At), Path) ? SM.getFilename(At)
-                                                           : Path.str());
+    const StringRef Name = SM.getFilename(At);
+    const auto [Known, IsNew] = RealPaths.try_emplace(Name);
+    if (SmallString<128> Path; IsNew)
+      Known->second = llvm::json::fixUTF8(
+          llvm::sys::fs::real_path(Name, Path) ? Name : Path.str());
+    return Known->second;
   }
 
   std::vector<std::string> headersOf(const Decl &D) const {
