@@ -13,6 +13,10 @@ static struct comparison {
   uint64_t seen, other;
   uint32_t code, execution;
   enum { WITH_VARIABLE, WITH_CONSTANT, WITH_CASES } kind;
+  /* A search through a table compares many values at one place. One of the COUNT comparisons of
+   * the execution is kept, by reservoir sampling. */
+  uint32_t count;
+  uint64_t sampled_seen, sampled_other;
 } comparisons[1 << COMPARISON_BITS];
 /* Clang's table for each switch: the number of cases, their width, and their values. */
 static const uint64_t *cases_at[1 << COMPARISON_BITS];
@@ -37,9 +41,16 @@ static inline void log_comparison(const void *caller, int kind, uint64_t seen, u
   comparison_total++;
   if (kind == WITH_VARIABLE && seen == other && seen > UINT8_MAX)
     matches[hash_match(code, seen) >> 48] = hash_match(code, seen);
-  if (comparisons[index].execution != execution_number)
+  struct comparison *c = &comparisons[index];
+  if (c->execution != execution_number)
     compared[compared_count++ % (1 << COMPARISON_BITS)] = index;
-  comparisons[index] = (struct comparison){seen, other, code, execution_number, kind};
+  if (c->execution != execution_number || c->code != code)
+    *c = (struct comparison){.code = code, .execution = execution_number, .kind = kind};
+  c->seen = seen, c->other = other;
+  static uint64_t random;
+  random = random * 6364136223846793005u + 1;
+  if (!((random >> 32) * ++c->count >> 32))
+    c->sampled_seen = seen, c->sampled_other = other;
 }
 
 /* Sign extension lets a small negative operand match a narrow field. */
@@ -191,6 +202,8 @@ static struct checksum_site *repair_checksum(struct tv_sequence *sequence) {
 static int mutate_compared(struct tv_sequence *sequence, const uint8_t *cursor) {
   for (unsigned tries = compared_count ? 4 : 0; tries--;) {
     struct comparison c = pick_comparison();
+    if (c.count > 1 && tv_random(2))
+      c.seen = c.sampled_seen, c.other = c.sampled_other;
     const uint64_t *cases = cases_at[slot_of(c.code)];
     if (c.kind == WITH_CASES && cases && cases[0])
       c.other = cases[2 + tv_random(cases[0])];
