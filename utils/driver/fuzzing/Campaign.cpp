@@ -27,7 +27,8 @@ namespace transver {
 
 namespace {
 
-constexpr size_t MaxInputBytes = 70000, MaxKeptInputs = 20000;
+constexpr size_t MaxInputBytes = 70000, MaxKeptInputs = 20000,
+                 MegabytesPerJob = 700;
 /// The index of the processes that search for command lines.
 constexpr size_t ProbingWorker = CampaignMaxWorkers - 1;
 
@@ -115,6 +116,7 @@ private:
     const auto State = std::make_unique<CampaignState>();
     for (size_t I = 0; I < Schedule->size(); ++I)
       State->Progress.Workers[I].Mode = Schedule->modeOf(I);
+    State->Progress.MaxMegabytes = MegabytesPerJob * std::max(Options.Jobs, 2u);
     State->Progress.Workers[ProbingWorker].Mode = CampaignPrograms;
     if (Options.Reviewed)
       Blocks.markChange(*Options.Reviewed, *State);

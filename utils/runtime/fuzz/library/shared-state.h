@@ -25,12 +25,13 @@ struct CampaignWorker {
   /* A hash of the running input, or 0, and the running step. They tell its successor what to avoid.
    */
   uint64_t Input, Step;
-  uint64_t Padding; /* Fills a cache line. */
+  uint64_t Megabytes; /* Its peak of resident memory. */
 };
 
 struct CampaignProgress {
   struct CampaignWorker Workers[CampaignMaxWorkers];
   uint64_t Executions, CandidateCount, CoveredBlocks;
+  uint64_t MaxMegabytes; /* For all workers together. Set by the driver. */
   /* The value of Executions at the latest new basic block or fault. */
   uint64_t LastDiscovery;
 };

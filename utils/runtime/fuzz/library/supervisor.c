@@ -15,6 +15,7 @@
 #include <signal.h>
 #include <stdio.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <time.h>
@@ -428,6 +429,25 @@ static void wait_for_turn(void) {
     pause();
 }
 
+/* Mappings and the C library's allocations accumulate. If the processes together exceed their
+ * limit, the largest exits, and the driver restarts it. A small one would gain too little. */
+static void limit_memory(void) {
+  enum { SMALL_MEGABYTES = 400 };
+  struct rusage usage;
+  getrusage(RUSAGE_SELF, &usage);
+  const uint64_t own = worker->Megabytes = usage.ru_maxrss >> 10;
+  uint64_t total = 0;
+  for (unsigned i = 0; i < CampaignMaxWorkers; i++) {
+    if (campaign->Progress.Workers[i].Megabytes > own)
+      return;
+    total += campaign->Progress.Workers[i].Megabytes;
+  }
+  if (own > SMALL_MEGABYTES && total > campaign->Progress.MaxMegabytes) {
+    worker->Megabytes = 0;
+    _exit(EXIT_FAILURE);
+  }
+}
+
 static uint64_t hash_input(const uint8_t *data, size_t size) {
   uint64_t hash = size;
   for (uint64_t word; size >= sizeof word; data += sizeof word, size -= sizeof word) {
@@ -486,5 +506,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     __sancov_lowest_stack = lowest_stack;
   }
   worker->Input = 0;
+  if (worker->Executions % 64 == 0)
+    limit_memory();
   return 0;
 }
