@@ -353,19 +353,21 @@ void Triage::compareWithOwnBuild(LibraryBug &Bug) {
     if (const auto Plain = reproduce(Bug.Trigger, {nullptr, Bug.Where.File});
         Plain && Plain->empty())
       Bug.Trigger.Doubt = "not with the project's " + Level;
-  // Self-checks that no build enables fall out of date.
-  for (const SourceLine &Frame : Bug.Stacks[0].Frames)
+  // Self-checks that no build enables fall out of date. The call graph is that of
+  // the project's own build, and has no indirect calls.
+  const ArrayRef<SourceLine> Frames = Bug.Stacks[0].Frames;
+  for (size_t I = 1; I < Frames.size(); ++I) {
+    const std::string &Callee = Frames[I - 1].Function,
+                      &Caller = Frames[I].Function;
     if (!L.AssertionFlags.empty() && Bug.Property != "errors" &&
-        api::mentions(Frame.Function, "assert* check* verify validate dump") &&
-        !Graph.isDefined(Frame.Function) &&
-        any_of(L.Units, [&](const ProjectUnit &U) {
-          return U.Role == UnitRole::Library && U.isChecked() &&
-                 sys::fs::equivalent(U.file(), Frame.File);
-        }))
+        api::mentions(Callee, Graph.isDefined(Callee)
+                                  ? "assert*"
+                                  : "assert* check* verify validate dump") &&
+        Graph.isDefined(Caller) && !Graph.reachableFrom(Caller).count(Callee))
       Bug.Trigger.Doubt =
-          Frame.Function + "() exists only with " + join(L.AssertionFlags, " ");
-  if (const std::string Name = Build.findAmbiguousSymbol(Bug.Stacks[0].Frames);
-      !Name.empty())
+          Callee + "() runs only with " + join(L.AssertionFlags, " ");
+  }
+  if (const std::string Name = Build.findAmbiguousSymbol(Frames); !Name.empty())
     Bug.Trigger.Doubt = "several libraries define '" + Name + "'";
 }
 
