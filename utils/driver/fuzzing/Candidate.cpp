@@ -279,7 +279,8 @@ private:
       (Value ? Result.Doubt : DoubtOfLastCall) = formatv(
           "{0} may require a valid '{1}'",
           S.Function.empty() ? "the library" : S.Function + "()", D.Name);
-    // The supervisor recognizes only the accesses that are near such a buffer.
+    // The fuzzer discards overflows of a buffer of guessed size, but a stride
+    // can lead too far away for it to identify the buffer.
     if (Result.Kind == "memory" && (Value < 0 || Value > 1) &&
         api::mentions(D.Name, "*stride *pitch rowbytes linesize") &&
         any_of(S.Draws, hasGuessedSize))

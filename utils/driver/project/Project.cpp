@@ -267,9 +267,8 @@ private:
       Expected<Compilation> Source = translate(*U->Command);
       if (!Source) {
         const std::string Problem = toString(Source.takeError());
-        if (Rule ? Rule != UnitRole::Test
-                 : !Rank.first &&
-                       !isTestName(sys::path::parent_path(nameOf(File))))
+        const Compilation Plain = {{File}, {}, Request.Clang, ""};
+        if ((Rule ? *Rule : guessRole(Plain, U->Target)) < UnitRole::Test)
           return reportFailure(Problem +
                                "; to go on without the file, add 'project " +
                                nameOf(File) + " is ignored' to .transver");
