@@ -257,16 +257,19 @@ private:
     for (Clock::time_point Last = Start; !Stop;) {
       size_t Ended = 0;
       for (size_t I = 0; I < Workers.size(); ++I) {
-        const uint64_t IsPaused = !Schedule->isRunning(I);
-        (void)!pwrite(State, &IsPaused, sizeof IsPaused,
-                      offsetof(CampaignState, Progress.Workers) +
-                          I * sizeof(CampaignWorker) +
-                          offsetof(CampaignWorker, IsPaused));
+        const auto Set = [&](size_t Member, uint64_t Value) {
+          (void)!pwrite(State, &Value, sizeof Value,
+                        offsetof(CampaignState, Progress.Workers) +
+                            I * sizeof(CampaignWorker) + Member);
+        };
+        const bool IsPaused = !Schedule->isRunning(I);
+        Set(offsetof(CampaignWorker, IsPaused), IsPaused);
         if (!IsPaused && !Workers[I].valid())
           Workers[I] = std::async(std::launch::async, &Campaign::work, this, I);
         if (Workers[I].valid() && Workers[I].wait_for(Clock::duration()) ==
                                       std::future_status::ready) {
           Schedule->retire(I);
+          Set(offsetof(CampaignWorker, Megabytes), 0);
           ++Ended;
         }
       }
