@@ -84,24 +84,47 @@ static void minimize_number(const struct minimizer *m, struct tv_field *field) {
     (void)TRY(m, field->number, field->number & ~bit);
 }
 
+/* Removes COUNT bytes at offset AT from FIELD, unless the fault then disappears. Returns true if
+ * FIELD has changed. */
+static int remove_bytes(const struct minimizer *m, struct tv_field *field, size_t at,
+                        size_t count) {
+  static uint8_t shorter[TV_MAX_DATA];
+  const struct tv_field before = *field;
+  memcpy(shorter, before.data, at);
+  memcpy(shorter + at, before.data + at + count, before.size - at - count);
+  *field = (struct tv_field){before.number, shorter, before.size - count};
+  if (at + count <= TV_PUMP_START(before.number))
+    field->number -= TV_PUMP(count, 0, 0);
+  if (!still_fails(m)) {
+    *field = before;
+    return 0;
+  }
+  field->data = memcpy((uint8_t *)before.data, shorter, field->size);
+  return 1;
+}
+
+/* Removes whole lines from a text, in which most other cuts are syntax errors. */
+static void minimize_lines(const struct minimizer *m, struct tv_field *field) {
+  enum { MIN_CHUNK = 16 };
+  if (!field->size || memchr(field->data, 0, field->size))
+    return;
+  for (size_t chunk = field->size / 2; chunk >= MIN_CHUNK; chunk /= 2)
+    for (size_t at = 0; at < field->size && ticks <= m->deadline;) {
+      size_t end = at + 1;
+      while (end < field->size && (end < at + chunk || field->data[end - 1] != '\n'))
+        end++;
+      if (end - at == field->size || !remove_bytes(m, field, at, end - at))
+        at = end;
+    }
+}
+
 /* The data of FIELD must be writable. */
 static void minimize_data(const struct minimizer *m, struct tv_field *field) {
-  static uint8_t shorter[TV_MAX_DATA];
+  minimize_lines(m, field);
   for (size_t chunk = (field->size + 1) / 2; chunk; chunk = chunk > 4 ? chunk / 2 : chunk - 1)
-    for (size_t at = 0; at + chunk <= field->size && ticks <= m->deadline;) {
-      const struct tv_field before = *field;
-      memcpy(shorter, before.data, at);
-      memcpy(shorter + at, before.data + at + chunk, before.size - at - chunk);
-      *field = (struct tv_field){before.number, shorter, before.size - chunk};
-      if (at + chunk <= TV_PUMP_START(before.number))
-        field->number -= TV_PUMP(chunk, 0, 0);
-      if (still_fails(m)) {
-        field->data = memcpy((uint8_t *)before.data, shorter, field->size);
-      } else {
-        *field = before;
+    for (size_t at = 0; at + chunk <= field->size && ticks <= m->deadline;)
+      if (!remove_bytes(m, field, at, chunk))
         at += chunk;
-      }
-    }
   /* A recursion keeps its depth, so that it also overflows the smaller frames of other builds. */
   while (
       m->fault.kind != STACK &&
@@ -123,7 +146,8 @@ static void skip_repetitions(const struct minimizer *m, struct tv_call *call,
 }
 
 static void minimize(struct tv_sequence *sequence, struct fault fault) {
-  const struct minimizer m = {sequence, fault, ticks + LONG_LIMIT};
+  const unsigned factor = mode < CampaignFuzzTargets ? 1 : ENTRY_FACTOR;
+  const struct minimizer m = {sequence, fault, ticks + factor * LONG_LIMIT};
   for (int round = 0; round < 2; round++) {
     do
       minimize_calls(&m);
