@@ -103,7 +103,7 @@ static int remove_bytes(const struct minimizer *m, struct tv_field *field, size_
   return 1;
 }
 
-/* Removes whole lines from a text, in which most other cuts are syntax errors. */
+/* Removes whole lines from text input, in which most other cuts are syntax errors. */
 static void minimize_lines(const struct minimizer *m, struct tv_field *field) {
   enum { MIN_CHUNK = 16 };
   if (!field->size || memchr(field->data, 0, field->size))
