@@ -10,6 +10,7 @@
 #ifndef TRANSVER_ENGINES_PRECOND_EXEC_FRAME_H
 #define TRANSVER_ENGINES_PRECOND_EXEC_FRAME_H
 
+#include "engines/precond/exec/Arithmetic.h"
 #include "engines/precond/exec/SymbolicExecutor.h"
 
 namespace transver::precond {
@@ -125,11 +126,6 @@ void runLoop(Frame &In, const llvm::Loop &L);
 std::optional<SymValue> primitive(Frame &In, const llvm::CallBase &Call,
                                   llvm::StringRef Name,
                                   llvm::ArrayRef<SymValue> Arguments);
-
-/// Returns the width of an integer type, or 0 for other types.
-inline unsigned bitsOf(const llvm::Type *T) {
-  return T->isIntegerTy() ? T->getIntegerBitWidth() : 0;
-}
 
 } // namespace transver::precond
 

@@ -11,15 +11,6 @@ namespace {
 
 bool hasTag(CType T, unsigned Tag) { return T && T->getTag() == Tag; }
 
-std::vector<const DIDerivedType *> membersOf(CType T) {
-  std::vector<const DIDerivedType *> All;
-  if (isRecord(T))
-    for (const DINode *Each : cast<DICompositeType>(plain(T))->getElements())
-      if (const auto *M = dyn_cast<DIDerivedType>(Each))
-        All.push_back(M);
-  return All;
-}
-
 /// Returns the index of the array element of \p Size bytes that contains the
 /// byte \p Offset, and replaces \p Offset with the offset within that element.
 Ref takeIndex(Ref &Offset, Int Size) {
@@ -122,6 +113,15 @@ bool contains(CType Whole, CType Part, bool Far, DenseSet<CType> &Seen) {
 }
 
 } // namespace
+
+std::vector<const DIDerivedType *> membersOf(CType T) {
+  std::vector<const DIDerivedType *> All;
+  if (isRecord(T))
+    for (const DINode *Each : cast<DICompositeType>(plain(T))->getElements())
+      if (const auto *M = dyn_cast<DIDerivedType>(Each))
+        All.push_back(M);
+  return All;
+}
 
 CType plain(CType T) {
   while (isa_and_nonnull<DIDerivedType>(T) &&

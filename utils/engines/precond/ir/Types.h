@@ -27,6 +27,8 @@ bool isPointer(CType T);
 bool isStructure(CType T);
 /// Returns true for a struct or a union.
 bool isRecord(CType T);
+/// Returns the members of a struct or union; none for another type.
+std::vector<const llvm::DIDerivedType *> membersOf(CType T);
 /// Returns the innermost element type of an array, or else \p T.
 CType elementOf(CType T);
 /// Returns the integer type with \p Bits bits and the signedness of \p T.

@@ -16,7 +16,7 @@
 
 namespace llvm {
 class GlobalValue;
-}
+} // namespace llvm
 
 namespace transver::precond {
 
