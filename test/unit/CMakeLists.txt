@@ -27,6 +27,10 @@ add_unit_tests(PluginTests plugin $<TARGET_OBJECTS:transver-plugin> $<TARGET_OBJ
 add_dependencies(PluginTests transver-plugin transver-shapes)
 add_unit_tests(DriverTests driver $<TARGET_OBJECTS:driver> api LLVM)
 add_dependencies(DriverTests driver)
+add_unit_tests(PrecondTests precond LLVM ${Z3_HERE})
+foreach(name prove/Ranking term/Solver term/Term)
+  target_sources(PrecondTests PRIVATE ${PROJECT_SOURCE_DIR}/utils/engines/precond/${name}.cpp)
+endforeach()
 if(TRANSVER_HAS_HANG_DETECTOR)
   # Runs functions both natively and in the hang analyzer's emulator (test/hangs/emulator.test).
   add_executable(compare-emulator ../hangs/Inputs/CompareEmulator.cpp $<TARGET_OBJECTS:hang-machine>)

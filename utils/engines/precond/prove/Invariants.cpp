@@ -1,6 +1,7 @@
 //===- Invariants.cpp - Loop invariants and termination -------------------===//
 
 #include "engines/precond/prove/Invariants.h"
+#include "engines/precond/prove/Ranking.h"
 
 using namespace llvm;
 
@@ -349,44 +350,16 @@ bool isRanked(ProofContext &K, const Iteration &R, Ref If) {
   addCompared(R, R.Back->Condition, Measures);
   for (const LoopVariable &C : R.Numbers)
     Measures.insert(C.Head);
-  std::vector<Ref> Left = {If, R.Back->Condition}, Candidates;
+  std::vector<Measure> Candidates;
   for (Ref T : Measures)
     if (none_of(partsOf(T), [&](auto &P) {
           return changedBy(R, P.first) && changedBy(R, P.first)->IsAddress;
         }))
-      Candidates.insert(Candidates.end(), {T, times(T, -1)});
-  const auto With = [&](Ref More) {
-    std::vector<Ref> All = Left;
-    All.push_back(More);
-    return K.checkSat(All);
-  };
-  // Treat all values below a large negative bound as decreasing. A C integer is
-  // bounded by its type, but a pointer offset is not, so a ranking function
-  // must also be shown to stay above this bound.
-  const auto Decreases = [&](Ref T) {
-    const Ref Next = substitute(R, T, &LoopVariable::Next);
-    return any({less(Next, T), less(Next, number(-powerOfTwo(70)))});
-  };
-  for (;;) {
-    const Solver::Answer Answer = With(truth(true));
-    if (Answer != Solver::Sat)
-      return Answer == Solver::Unsat;
-    // Pick a ranking function that decreases in the solver's model and never
-    // increases. The later components of the lexicographic order must cover the
-    // iterations that leave it unchanged.
-    std::vector<Ref> Decreasing;
-    copy_if(Candidates, std::back_inserter(Decreasing),
-            [&](Ref T) { return K.S.holds(Decreases(T)); });
-    const auto Never = find_if(Decreasing, [&](Ref T) {
-      const Ref Next = substitute(R, T, &LoopVariable::Next);
-      return With(any({less(T, Next), less(Next, number(-powerOfTwo(70)))})) ==
-             Solver::Unsat;
-    });
-    if (Never == Decreasing.end())
-      return false;
-    Left.push_back(equal(*Never, substitute(R, *Never, &LoopVariable::Next)));
-    erase_if(Candidates, [&](Ref T) { return T == *Never; });
-  }
+      for (Ref Each : {T, times(T, -1)})
+        Candidates.push_back({Each, substitute(R, Each, &LoopVariable::Next)});
+  std::vector<Ref> Conditions = K.Switches;
+  Conditions.insert(Conditions.end(), {If, R.Back->Condition});
+  return findRanking(K.S, Conditions, Candidates).has_value();
 }
 
 Ref instantiateForRingIndex(const Iteration &R, Ref C) {

@@ -7,10 +7,9 @@ using namespace llvm;
 
 namespace transver::precond {
 
-/// Z3's resource limit per query. Unlike a timeout, it is machine-independent.
-constexpr unsigned MaxWork = 2000000;
-
-Solver::Solver(Deadline Until) : Until(Until) {
+Solver::Solver(Deadline Until, unsigned MaxWork, bool IsSparse) : Until(Until) {
+  // Models are only evaluated, so simplifying them is wasted time.
+  Z3_global_param_set("model.compact", "false");
   Z3_config Config = Z3_mk_config();
   // With reference counting, cached ASTs survive pop().
   Z = Z3_mk_context_rc(Config);
@@ -20,7 +19,9 @@ Solver::Solver(Deadline Until) : Until(Until) {
   Z3_params Options = Z3_mk_params(Z);
   Z3_params_inc_ref(Z, Options);
   const std::pair<const char *, unsigned> Numbers[] = {
-      {"rlimit", MaxWork}, {"arith.solver", 2}, {"relevancy", 0}};
+      {"rlimit", MaxWork},
+      {"arith.solver", 2},
+      {"relevancy", IsSparse ? 2 : 0}};
   for (const auto &[Name, Value] : Numbers)
     Z3_params_set_uint(Z, Options, Z3_mk_string_symbol(Z, Name), Value);
   Z3_solver_set_params(Z, Own, Options);
@@ -189,7 +190,7 @@ void Solver::pop() {
 Solver::Answer Solver::checkSat(ArrayRef<Ref> Conditions) {
   if (any_of(Conditions, isFalse))
     return Unsat;
-  if (isPastDeadline())
+  if (isPastDeadline() || isOutOfWork())
     return Undecided;
   std::vector<Z3_ast> Query;
   for (Ref C : Conditions) {
@@ -200,6 +201,19 @@ Solver::Answer Solver::checkSat(ArrayRef<Ref> Conditions) {
       Z3_solver_check_assumptions(Z, Own, Query.size(), Query.data());
   HasNewModel = Result == Z3_L_TRUE;
   return HasNewModel ? Sat : Result == Z3_L_FALSE ? Unsat : Undecided;
+}
+
+uint64_t Solver::workDone() const {
+  const Z3_stats All = Z3_solver_get_statistics(Z, Own);
+  Z3_stats_inc_ref(Z, All);
+  uint64_t Work = 0;
+  for (unsigned I = Z3_stats_size(Z, All); I-- && !Work;)
+    if (StringRef(Z3_stats_get_key(Z, All, I)) == "rlimit count")
+      Work = Z3_stats_is_uint(Z, All, I)
+                 ? Z3_stats_get_uint_value(Z, All, I)
+                 : uint64_t(Z3_stats_get_double_value(Z, All, I));
+  Z3_stats_dec_ref(Z, All);
+  return Work;
 }
 
 void Solver::keepModel() {

@@ -28,7 +28,11 @@ inline Deadline halfWayTo(Deadline Until) {
 /// is slow and the process is short-lived.
 class Solver {
 public:
-  explicit Solver(Deadline Until);
+  /// \p MaxWork is Z3's resource limit per query. Unlike a timeout, it is
+  /// machine-independent.
+  /// \p IsSparse suits queries that each concern few of the assumptions.
+  explicit Solver(Deadline Until, unsigned MaxWork = 2000000,
+                  bool IsSparse = false);
   Solver(const Solver &) = delete;
   Solver &operator=(const Solver &) = delete;
 
@@ -49,6 +53,9 @@ public:
   Int valueOf(Ref Number);
   bool holds(Ref Condition);
 
+  /// Leaves all queries undecided once the coming ones have used \p Work resources.
+  void limitTotalWork(uint64_t Work) { WorkLimit = workDone() + Work; }
+  bool isOutOfWork() const { return WorkLimit && workDone() > WorkLimit; }
   bool isPastDeadline() const {
     return std::chrono::steady_clock::now() > Until;
   }
@@ -66,7 +73,10 @@ private:
   void introduce(Ref T);
   Z3_ast evaluate(Ref T);
 
+  uint64_t workDone() const;
+
   const Deadline Until;
+  uint64_t WorkLimit = 0;
   Z3_context Z;
   Z3_solver Own;
   Z3_model Model = nullptr;

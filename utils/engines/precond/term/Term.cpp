@@ -459,6 +459,10 @@ Ref rewrite(Ref T, function_ref<Ref(Ref)> Instead) {
   return rewrite(T, Instead, Done);
 }
 
+Ref substitute(Ref T, DenseMap<Ref, Ref> &Values) {
+  return rewrite(T, [](Ref) -> Ref { return nullptr; }, Values);
+}
+
 Ref withoutWraps(Ref T) {
   static DenseMap<Ref, Ref> Done;
   return rewrite(

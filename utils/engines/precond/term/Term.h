@@ -13,6 +13,7 @@
 #define TRANSVER_ENGINES_PRECOND_TERM_TERM_H
 
 #include "llvm/ADT/ArrayRef.h"
+#include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
 #include <string>
 #include <vector>
@@ -184,6 +185,9 @@ Ref dividedBy(Ref A, Int By);
 /// Rewrites \p T top-down, replacing each subterm for which \p Instead returns
 /// a term. Replacements are rewritten in turn.
 Ref rewrite(Ref T, llvm::function_ref<Ref(Ref)> Instead);
+/// Replaces the keys of \p Values in \p T simultaneously. Also caches the results for
+/// the subterms there.
+Ref substitute(Ref T, llvm::DenseMap<Ref, Ref> &Values);
 /// Returns \p T with all Wrap operations removed.
 Ref withoutWraps(Ref T);
 /// Calls \p Visit once for each distinct subterm of \p T, including T.
