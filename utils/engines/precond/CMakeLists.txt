@@ -12,7 +12,7 @@ target_include_directories(transver-precond SYSTEM PRIVATE ${Z3_HEADERS})
 if(TARGET LLVM)
   set(PRECOND_LLVM LLVM)
 else()
-  llvm_map_components_to_libnames(PRECOND_LLVM analysis bitreader bitwriter core support)
+  llvm_map_components_to_libnames(PRECOND_LLVM analysis bitreader bitwriter core support transformutils)
 endif()
 target_link_libraries(transver-precond PRIVATE ${PRECOND_LLVM} ${Z3_HERE})
 set_target_properties(transver-precond PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_LIBRARY_OUTPUT_DIRECTORY}

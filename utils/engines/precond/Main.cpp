@@ -12,6 +12,7 @@
 //   memory/  the memory model, and printing of terms and access paths
 //   exec/    symbolic execution, which turns a function into a trace
 //   prove/   invariants, abduction and the search for bugs in a trace
+//   loops/   the termination of each loop on its own, for `--loops`
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,6 +20,7 @@
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/StringUtils.h"
+#include "engines/precond/loops/Survey.h"
 #include "engines/precond/prove/Prove.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Bitcode/BitcodeWriter.h"
@@ -274,9 +276,33 @@ void Engine::run() {
     Wait();
 }
 
+/// See driver/result/LoopProtocol.h. Returns the exit status.
+int answerLoops(const char *RequestFile, const char *AnswerFile) {
+  const auto Text = MemoryBuffer::getFile(RequestFile);
+  const auto Request =
+      deserialize<LoopRequest>(Text ? (*Text)->getBuffer() : "");
+  if (!Request)
+    return 2;
+  DriverPath = Request->Driver;
+  auto Answers = surveyLoops(*Request, AnswerFile);
+  if (!Answers) {
+    errs() << "error: " << toString(Answers.takeError()) << '\n';
+    return 1;
+  }
+  return bool(writeWholeFile(AnswerFile, serialize(*Answers)));
+}
+
 } // namespace
 
 int main(int Argc, char **Argv) {
+  // Raise the stack limit, because terms can be deeply nested and are processed
+  // recursively.
+  if (rlimit Stack; !getrlimit(RLIMIT_STACK, &Stack)) {
+    Stack.rlim_cur = std::min<rlim_t>(Stack.rlim_max, 120 << 20);
+    setrlimit(RLIMIT_STACK, &Stack);
+  }
+  if (Argc == 4 && StringRef(Argv[1]) == "--loops")
+    return answerLoops(Argv[2], Argv[3]);
   auto Text = MemoryBuffer::getFile(Argc == 2 ? Argv[1] : "");
   Expected<json::Value> Request = json::parse(Text ? (*Text)->getBuffer() : "");
   if (!Request || !Request->getAsObject()) {
@@ -284,12 +310,6 @@ int main(int Argc, char **Argv) {
     errs() << "transver-precond: internal tool; run 'transver check "
               "--functions'\n";
     return 2;
-  }
-  // Raise the stack limit, because terms can be deeply nested and are processed
-  // recursively.
-  if (rlimit Stack; !getrlimit(RLIMIT_STACK, &Stack)) {
-    Stack.rlim_cur = std::min<rlim_t>(Stack.rlim_max, 120 << 20);
-    setrlimit(RLIMIT_STACK, &Stack);
   }
   DriverPath = textOf(*Request->getAsObject(), "driver");
   Engine E(*Request->getAsObject());

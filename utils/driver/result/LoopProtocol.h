@@ -1,0 +1,81 @@
+//===- LoopProtocol.h - Questions and results about loops -------*- C++ -*-===//
+//
+// `transver-precond --loops REQUEST ANSWER` reads a LoopRequest and writes a vector
+// of FunctionTermination. utils/engines/precond/loops/Termination.h explains how.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_RESULT_LOOPPROTOCOL_H
+#define TRANSVER_DRIVER_RESULT_LOOPPROTOCOL_H
+
+#include "driver/support/Serialize.h"
+
+namespace transver {
+
+/// A message at a source location. Lines and columns count from 1.
+struct LoopNote {
+  std::string File;
+  unsigned Line = 0, Column = 0;
+  std::string Text;
+  TRANSVER_FIELDS(File, Line, Column, Text)
+};
+
+/// Whether a loop or a recursion ends, provided that each of its iterations does.
+struct LoopResult {
+  /// An earlier outcome deserves more attention.
+  enum Outcome { Violated, Unknown, Intended, ProvedIf, Proved } Is = Unknown;
+  bool IsRecursion = false;
+  /// The loop's keyword or the recursive call, and the reason for Unknown.
+  LoopNote Where;
+  unsigned LastLine = 0;
+  std::string Ranking; ///< Lexicographic components are separated by commas.
+  std::vector<std::string> Assumes; ///< The conditions of ProvedIf.
+  std::vector<LoopNote> Path;       ///< An iteration without progress.
+  std::vector<LoopNote> Warnings;   ///< About the user's annotations.
+  /// From 0 to 100: how much that iteration resembles a real hang.
+  unsigned Suspicion = 0;
+  TRANSVER_FIELDS(Is, IsRecursion, Where, LastLine, Ranking, Assumes, Path,
+                  Warnings, Suspicion)
+
+  bool isProved() const { return Is >= ProvedIf; }
+};
+
+/// The reason of a loop that the deadline has cut off.
+inline constexpr char LoopNotChecked[] = "no time was left for it";
+
+struct LoopRequest {
+  struct Function {
+    unsigned Unit = 0;
+    std::string Name;
+    /// The lines of loops that need not end; 0 stands for all.
+    std::vector<unsigned> Intended;
+    bool IsWanted = true; ///< Otherwise it is analyzed only as a callee.
+    TRANSVER_FIELDS(Unit, Name, Intended, IsWanted)
+  };
+  std::vector<std::string> Units;  ///< Files of bitcode.
+  std::vector<Function> Functions; ///< Urgent ones come first.
+  std::string Driver;
+  unsigned Jobs = 1;
+  double Seconds = 0;
+  bool IncludesCallees =
+      true;             ///< If false, only the results in Loops are useful.
+  std::string AuditDir; ///< If not empty, see engines/precond/loops/Audit.h.
+  TRANSVER_FIELDS(Units, Functions, Driver, Jobs, Seconds, IncludesCallees,
+                  AuditDir)
+};
+
+/// The answer for one of LoopRequest::Functions.
+struct FunctionTermination {
+  std::vector<LoopResult> Loops; ///< Its own, in source order.
+  /// What may keep it or a callee from returning. Unset if it terminates.
+  std::optional<LoopNote> Obstacle;
+  bool HasConditionalCallee = false; ///< A loop of a callee is not Proved.
+  bool CallsPointer = false;
+  std::vector<std::string> Undefined; ///< It may call these, also indirectly.
+  TRANSVER_FIELDS(Loops, Obstacle, HasConditionalCallee, CallsPointer,
+                  Undefined)
+};
+
+} // namespace transver
+
+#endif

@@ -1,0 +1,42 @@
+//===- Library.h - What loops need to know about library calls --*- C++ -*-===//
+
+#ifndef TRANSVER_ENGINES_PRECOND_LOOPS_LIBRARY_H
+#define TRANSVER_ENGINES_PRECOND_LOOPS_LIBRARY_H
+
+#include "engines/precond/loops/Effects.h"
+
+namespace transver::precond {
+
+/// The part of a library function's contract that matters for termination.
+struct LibraryModel {
+  enum ResultKind {
+    Anything,
+    Character, ///< EOF or an unsigned char.
+    Length,    ///< The length of some string.
+    Count,     ///< At most the Argument, or negative if it can fail.
+    Written,   ///< A Count that is not 0 forever, unless the Argument is.
+    Class,     ///< Zero if the Argument is 0 or EOF.
+    Option,    ///< Any number, with -1 for the end.
+    Position,  ///< Null, or a pointer into the Argument.
+    Identity,  ///< The Argument.
+    Errno      ///< The address of errno.
+  } Result = Anything;
+  unsigned Argument = 0;
+  /// A call that consumes input has done so if it returns a Character or Option other than
+  /// EOF, a pointer other than null, or a positive number.
+  InputUse Input = InputUse::None;
+  bool WritesNothing = false; ///< Apart from errno and the library's own state.
+  bool WaitsForever = false;  ///< It is commonly used to do so.
+  bool IsAllocatorHook = false; ///< It is a pointer with a name like free().
+};
+
+/// Returns the model for \p Call, if it calls an undefined function or a pointer.
+/// A pointer counts as reading input if it is named and called like read().
+LibraryModel modelOf(const llvm::CallBase &Call, const Program &P);
+
+/// Returns true if \p Pointer is the address of errno.
+bool isErrno(const llvm::Value &Pointer, const Program &P);
+
+} // namespace transver::precond
+
+#endif

@@ -1,0 +1,33 @@
+//===- Lists.h - Traversals of lists and trees ------------------*- C++ -*-===//
+//
+// The nodes of an acyclic structure can be numbered so that every link leads to a
+// smaller number. A loop that only tests its pointers for equality cannot tell
+// these numbers from addresses. So acyclicity becomes the assumption that links
+// lead to lower addresses, and the pointer itself becomes the ranking function.
+// Inner loops and callees that follow links need no further support.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_ENGINES_PRECOND_LOOPS_LISTS_H
+#define TRANSVER_ENGINES_PRECOND_LOOPS_LISTS_H
+
+#include "engines/precond/loops/Candidates.h"
+
+namespace transver::precond {
+
+struct Traversal {
+  /// The loop's pointer that follows links. Null if it traverses nothing.
+  const SliceVariable *Cursor = nullptr;
+  Ref IsAcyclic = truth(true);
+  /// The iteration's stores to links make no cycle. This must be proved, and so
+  /// must be that Cursor never moves back.
+  Ref StaysAcyclic = truth(true);
+  std::string Assumes;
+};
+
+/// Finds the links that the main loop of \p S follows. May extend the slice.
+Traversal findTraversal(Slice &S);
+
+} // namespace transver::precond
+
+#endif

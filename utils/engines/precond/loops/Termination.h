@@ -1,0 +1,53 @@
+//===- Termination.h - Does this loop end, if its iterations do? -*- C++ -*-===//
+//
+// Each loop is its own question. It needs no main(), no harness and no proof of
+// memory safety. The prover tries ever larger slices of the loop (Slice.h), infers
+// invariants for them, and searches for a lexicographic ranking function
+// (prove/Ranking.h). Most loops need only the smallest slice.
+//
+// A proof may use these assumptions, and then names them: links are acyclic, a string
+// is terminated, the input is finite, system calls make progress,
+// no array is huge, two pointers delimit an
+// array, and writes of other types leave a variable alone. None restricts the value
+// of an input, such as `length != 0`, because that is what real hangs are made of.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_ENGINES_PRECOND_LOOPS_TERMINATION_H
+#define TRANSVER_ENGINES_PRECOND_LOOPS_TERMINATION_H
+
+#include "engines/precond/loops/Annotations.h"
+#include "engines/precond/loops/Audit.h"
+#include "engines/precond/term/Solver.h"
+
+namespace transver::precond {
+
+class LoopProver {
+public:
+  LoopProver(Program &P, Effects &Writes);
+
+  /// Fills in \p Result, whose location must be set, for \p C. The work is bounded
+  /// independently of the machine.
+  void prove(const Cycle &C, LoopResult &Result);
+
+  Audit *Auditor = nullptr; ///< If set, it receives the ranking functions.
+
+private:
+  /// Returns the slice for \p Within, made sparse if it is large.
+  std::unique_ptr<Slice> slice(const Cycle &C, Scope Within);
+  /// Returns true if \p S yields a proof. Otherwise explains that if \p Explains.
+  bool attempt(Slice &S, LoopResult &Result, bool Explains);
+  /// Like attempt(), but then tries to do without Scope::TrustsTypes.
+  bool attemptAndMinimize(const Cycle &C, Slice &S, LoopResult &Result,
+                          bool Explains);
+  bool proveForEachCaller(const Cycle &C, Scope Within, LoopResult &Result);
+
+  Program &P;
+  Effects &Writes;
+  Solver Z;
+  std::vector<Annotation> Clauses; ///< Those of the current loop.
+};
+
+} // namespace transver::precond
+
+#endif
