@@ -7,6 +7,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "frontend/Job.h"
+#include "frontend/LoopDiagnostics.h"
 #include "frontend/OutputPath.h"
 #include "frontend/SecondStage.h"
 #include "output/GCCCompat.h"
@@ -53,6 +54,15 @@ public:
                                                  StringRef) override {
     FrontendInputFile Input = currentInput(CI);
     Opts.IsQuiet = CI.getDiagnostics().getIgnoreAllWarnings();
+    if (Opts.LoopDiagnostics != LoopDiagnosticsKind::None) {
+      if (!lacksProperty(Opts))
+        error(
+            CI.getDiagnostics(),
+            "'diagnose-loops' cannot be combined with a property or an output");
+      return Opts.IsQuiet || otherLanguage(CI, Input)
+                 ? std::make_unique<ASTConsumer>()
+                 : createLoopDiagnoser(CI, Opts);
+    }
     if (Opts.Warns && !Opts.IsQuiet && lacksProperty(Opts) &&
         !otherLanguage(CI, Input))
       advise(CI.getDiagnostics(), DiagnosticsEngine::Warning, {},

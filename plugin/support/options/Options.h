@@ -71,6 +71,8 @@ enum class LoopAbstractionKind {
 /// The properties that the shape analysis checks when it runs instead of a
 /// transformation (utils/engines/shapes/ShapeAnalysis.h).
 enum class ShapesKind { None, Safety, All };
+/// The loops that get a diagnostic (frontend/LoopDiagnostics.h).
+enum class LoopDiagnosticsKind { None, Unknown, All };
 
 /// How reaching a limit of the library models is encoded in the output
 /// (weave/ModelBounds.h).
