@@ -6,6 +6,7 @@
 #include "driver/check/Changed.h"
 #include "driver/check/FunctionChecker.h"
 #include "driver/check/LibraryCheck.h"
+#include "driver/check/Loops.h"
 #include "driver/check/OneFunction.h"
 #include "driver/check/Staged.h"
 #include "driver/check/Work.h"
@@ -194,6 +195,7 @@ bool FunctionChecker::adopt(CheckedFunction &F, bool IsCandidate) {
   F.IsDone = !IsLeft || !IsForPortfolio ||
              Request.usesOnly(PreconditionEngine) ||
              (F.AwaitsProver && isOver(End)) ||
+             (F.ByLoops && F.ByLoops->S == IsTrue && !F.isMain()) ||
              (F.MayBreakConvention && !F.isMain()) ||
              !textOf(F.Unit->List, "stated").empty();
 
@@ -233,7 +235,7 @@ bool FunctionChecker::prove(const std::deque<ListedUnit> &Units,
   std::vector<CheckedFunction> Answers;
   std::vector<CheckedFunction *> Asked;
   for (CheckedFunction &F : All)
-    if (F.IsAffected) {
+    if (F.IsAffected && (F.AwaitsProver || !F.ByLoops)) {
       Answers.push_back(F);
       Asked.push_back(&F);
     }
@@ -452,6 +454,17 @@ int checkProject(const CheckRequest &Request, const Project &P,
   FunctionChecker Each(
       Request, End, secondsPerFunction(Seconds / (Reviewed ? 2 : 1), Affected));
   Each.Printer = Reviewed ? nullptr : &Printer;
+  if (analyzesLoops(Request)) {
+    if (!analyzeLoops(Request, Units, All,
+                      Fuzzes ? Start + (End - Start) / 2 : End))
+      return statusOfFailure();
+
+    Printer.printLoopsOf(Request,
+                         std::vector<TargetResult>(All.begin(), All.end()));
+  }
+  if (Reviewed && !warnAboutLostProofs(Request, Units, All, *Reviewed,
+                                       after(secondsLeft({End}) / 4)))
+    return statusOfFailure();
   std::optional<LineCoverage> Coverage = LineCoverage();
   if (Fuzzes ? !(Coverage = checkLibrary(Request, P, Reviewed, Units, All, Each,
                                          Start))
@@ -464,6 +477,8 @@ int checkProject(const CheckRequest &Request, const Project &P,
   if (Reviewed && !excuseOldViolations(Request, P, *Reviewed, All, Last))
     return statusOfFailure();
   erase_if(All, IsOmitted);
+  for (CheckedFunction &F : All)
+    concludeLoops(Request, F);
   if (Reviewed)
     printChangedLines(*Reviewed, All, *Coverage);
   if (Request.IsStaged)

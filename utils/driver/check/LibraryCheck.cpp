@@ -2,15 +2,18 @@
 
 #include "driver/check/LibraryCheck.h"
 #include "driver/check/CandidateBugs.h"
+#include "driver/check/Loops.h"
 #include "driver/execution/Corpus.h"
 #include "driver/execution/ProgramInputs.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/fuzzing/Campaign.h"
 #include "driver/report/HtmlReport.h"
+#include "driver/report/LoopReport.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Defaults.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
 #include "harness/api/Names.h"
@@ -73,7 +76,11 @@ public:
   bool run(const std::deque<ListedUnit> &Units, FunctionChecker &Checker,
            Clock::time_point Start) {
     const Clock::time_point End = Checker.deadline();
-    const bool Proves = Request.usesOnly("auto");
+    const bool IsSmall = All.size() <= MaxSmallLibrary;
+    // In a large project, the provers add little to the analysis of loops.
+    const bool Proves =
+        Request.usesOnly("auto") && (IsSmall || !analyzesLoops(Request));
+    aimAtSuspiciousLoops();
     // The prover makes up the arguments of private functions and the contents of
     // objects, so its violations there are only candidates for the fuzzer.
     StringSet<> Candidates;
@@ -81,7 +88,6 @@ public:
       if (const api::Step *S = L.Harness.findStep(F.Name);
           Graph.isDefined(F.Name) && !(S && S->Needs.empty()))
         Candidates.insert(F.Name);
-    const bool IsSmall = All.size() <= MaxSmallLibrary;
     const bool ProvesFirst =
         L.IsWholeBuild ? All.size() <= MaxSmallBuild : IsSmall;
     if (Proves && ProvesFirst &&
@@ -144,6 +150,16 @@ public:
   }
 
 private:
+  void aimAtSuspiciousLoops() {
+    constexpr size_t MaxTargets = 40;
+    const std::vector<TargetResult> Results(All.begin(), All.end());
+    size_t Count = 0;
+    for (const auto &[Function, Loop] : rankLoops(Results))
+      if (Loop->Is == LoopResult::Unknown && Count++ < MaxTargets)
+        Options.Targets[realPath(Loop->Where.File)].push_back(
+            {Loop->Where.Line, Loop->LastLine});
+  }
+
   /// Prints the errors that are not yet announced, and sums up the warnings.
   void printBugs() {
     std::vector<std::string> Doubtful, Old;

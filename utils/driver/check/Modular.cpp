@@ -110,20 +110,28 @@ void addIgnored(const json::Object &F, size_t Unit,
 
 /// Compiles \p File to the bitcode that the engine reads.
 CompilerResult compileToBitcode(const Compilation &Unit, StringRef File,
-                                ArrayRef<std::string> Flags,
+                                ArrayRef<std::string> Flags, bool HasChecks,
                                 const std::string &Output,
                                 Clock::time_point Deadline) {
   std::vector<std::string> Command(1);
   if (isOver(Deadline) || !findClang(clangPath(Unit.Clang), Command[0]))
     return {};
-  append_range(Command,
-               sanitizerFlags(Sanitize::ProverChecks, lenientFlags(Flags)));
+  if (HasChecks) {
+    append_range(Command,
+                 sanitizerFlags(Sanitize::ProverChecks, lenientFlags(Flags)));
+    Command.push_back("-fno-eliminate-unused-debug-types");
+  } else {
+    append_range(Command, lenientFlags(Flags));
+    Command.insert(Command.end(), {"-fno-sanitize=all", "-fno-exceptions",
+                                   "-fno-discard-value-names", "-Xclang",
+                                   "-disable-O0-optnone"});
+  }
   // __NO_CTYPE: the engine models the ctype functions, not glibc's tables.
   for (const char *Flag :
        {"-w", "-O0", "-gdwarf-5", "-gcolumn-info", "-fstandalone-debug",
-        "-fno-eliminate-unused-debug-types", "-fdebug-compilation-dir=.",
-        "-fno-lto", "-U_FORTIFY_SOURCE", "-D__NO_CTYPE", "-Xclang",
-        "-disable-llvm-passes", "-emit-llvm", "-c", "-o"})
+        "-fdebug-compilation-dir=.", "-fno-lto", "-U_FORTIFY_SOURCE",
+        "-D__NO_CTYPE", "-Xclang", "-disable-llvm-passes", "-emit-llvm", "-c",
+        "-o"})
     Command.push_back(Flag);
   Command.insert(Command.end(), {Output, File.str()});
   return compileCached(std::move(Command), Output, Deadline);
@@ -131,7 +139,8 @@ CompilerResult compileToBitcode(const Compilation &Unit, StringRef File,
 
 /// Compiles a unit together with its declared preconditions, forcing code
 /// generation for unused and inline functions.
-CompilerResult compileUnit(const ListedUnit &U, const std::string &Output,
+CompilerResult compileUnit(const ListedUnit &U, bool HasChecks,
+                           const std::string &Output,
                            Clock::time_point Deadline) {
   const std::string &File = U.Source.Files[0];
   auto Own = MemoryBuffer::getFile(File);
@@ -153,24 +162,17 @@ CompilerResult compileUnit(const ListedUnit &U, const std::string &Output,
   append_range(Flags, U.Source.ClangFlags);
   // Keep the temporary path out of the bitcode, so that it can be cached.
   Flags.push_back("-ffile-prefix-map=" + Output + "=unit");
+  // The cache tells units apart by their commands. Clang ignores this flag.
+  Flags.push_back("-frandom-seed=" + File);
   if (writeWholeFile(Output + ".c", OS.str()))
     return {};
-  return compileToBitcode(U.Source, Output + ".c", Flags, Output, Deadline);
+  return compileToBitcode(U.Source, Output + ".c", Flags, HasChecks, Output,
+                          Deadline);
 }
 
 /// Returns the path of a file in share/transver.
 std::string sharedFile(StringRef Name) {
   return (sys::path::parent_path(runtimeDirectory()) + "/" + Name).str();
-}
-
-json::Array namesOfLibrary() {
-  json::Array Names;
-  auto Index = MemoryBuffer::getFile(sharedFile("models/index"));
-  SmallVector<StringRef, 0> Fields;
-  SplitString(Index ? (*Index)->getBuffer() : "", Fields);
-  for (StringRef CheckName : Fields)
-    Names.push_back(CheckName.str());
-  return Names;
 }
 
 /// Formats the JSON location \p At as `file:line:column`.
@@ -353,46 +355,6 @@ void readEngineAnswer(const CheckRequest &Request, const json::Object &Answer,
   }
 }
 
-/// Compiles \p Units and the library contracts into \p Dir. Returns false
-/// after reporting an error. The files are incomplete if \p Deadline has passed.
-bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
-                const TemporaryDirectory &Dir, json::Array &Files,
-                Clock::time_point Deadline) {
-  std::vector<CompilerResult> Compiled(Units.size() + 1);
-  for (size_t I = 0; I <= Units.size(); ++I)
-    Files.push_back(Dir.file(std::to_string(I) + ".bc"));
-  inParallel(Files.size(), Jobs, [&](size_t I) {
-    const std::string Output = Files[I].getAsString()->str();
-    if (I < Units.size())
-      return void(Compiled[I] = compileUnit(Units[I], Output, Deadline));
-    std::vector<std::string> Target = {"-std=gnu17"};
-    append_range(Target, toolchainFlags(Units[0].Source.ClangFlags));
-    Compiled[I] = compileToBitcode(
-        Units[0].Source, sharedFile("models/contracts/preconditions.c"), Target,
-        Output, Deadline);
-  });
-  for (size_t I = 0; I < Files.size() && !isOver(Deadline); ++I) {
-    if (Compiled[I].Succeeded)
-      continue;
-    const std::string Output = Files[I].getAsString()->str();
-    // An invalid declared precondition is the user's error. For other failures,
-    // use an empty module and leave the unit to the other engines.
-    if (I < Units.size() && !textOf(Units[I].List, "stated").empty()) {
-      const OutputScope Printing;
-      errs() << Compiled[I].Diagnostics;
-      return false;
-    }
-    std::vector<std::string> Flags = toolchainFlags(Units[0].Source.ClangFlags);
-    Flags.push_back("-xc");
-    if (!compileToBitcode(Units[0].Source, "/dev/null", Flags, Output, Deadline)
-             .Succeeded &&
-        !isOver(Deadline))
-      return reportFailure("clang failed to generate LLVM IR for the engine '" +
-                           PreconditionEngine + "'");
-  }
-  return true;
-}
-
 /// Reads the engine's answers while it runs, and tests their candidate
 /// violations.
 class AnswerReader {
@@ -512,6 +474,59 @@ private:
 
 } // namespace
 
+std::vector<std::string> namesOfLibrary() {
+  std::vector<std::string> Names;
+  auto Index = MemoryBuffer::getFile(sharedFile("models/index"));
+  SmallVector<StringRef, 0> Fields;
+  SplitString(Index ? (*Index)->getBuffer() : "", Fields);
+  for (StringRef CheckName : Fields)
+    Names.push_back(CheckName.str());
+  return Names;
+}
+
+bool compileForProver(const std::deque<ListedUnit> &Units, bool HasChecks,
+                      unsigned Jobs, const TemporaryDirectory &Dir,
+                      std::vector<std::string> &Files,
+                      Clock::time_point Deadline) {
+  std::vector<CompilerResult> Compiled(Units.size() + 1);
+  for (size_t I = 0; I <= Units.size(); ++I)
+    Files.push_back(Dir.file(std::to_string(I) + ".bc"));
+  inParallel(Files.size(), Jobs, [&](size_t I) {
+    const std::string &Output = Files[I];
+    if (I < Units.size())
+      return void(Compiled[I] =
+                      compileUnit(Units[I], HasChecks, Output, Deadline));
+    std::vector<std::string> Target = {"-std=gnu17", "-xc"};
+    append_range(Target, toolchainFlags(Units[0].Source.ClangFlags));
+    Compiled[I] = compileToBitcode(
+        Units[0].Source,
+        HasChecks ? sharedFile("models/contracts/preconditions.c")
+                  : "/dev/null",
+        Target, HasChecks, Output, Deadline);
+  });
+  for (size_t I = 0; I < Files.size() && !isOver(Deadline); ++I) {
+    if (Compiled[I].Succeeded)
+      continue;
+    const std::string &Output = Files[I];
+    // An invalid declared precondition is the user's error. For other failures,
+    // use an empty module and leave the unit to the other engines.
+    if (I < Units.size() && !textOf(Units[I].List, "stated").empty()) {
+      const OutputScope Printing;
+      errs() << Compiled[I].Diagnostics;
+      return false;
+    }
+    std::vector<std::string> Flags = toolchainFlags(Units[0].Source.ClangFlags);
+    Flags.push_back("-xc");
+    if (!compileToBitcode(Units[0].Source, "/dev/null", Flags, HasChecks,
+                          Output, Deadline)
+             .Succeeded &&
+        !isOver(Deadline))
+      return reportFailure("clang failed to generate LLVM IR for the engine '" +
+                           PreconditionEngine + "'");
+  }
+  return true;
+}
+
 bool canUsePreconditionEngine(const CheckRequest &Request) {
   return Request.PluginArgs.empty() && Request.Models.empty() &&
          !Request.InputSize && Request.Hints.empty() &&
@@ -529,10 +544,12 @@ bool runPreconditionEngine(const CheckRequest &Request,
   const Clock::time_point Begin = Clock::now();
   TemporaryDirectory Dir;
   const RequestedLimits Limit = Request.limits();
-  json::Array Files, Checks, Ignored, Unseen, Functions;
+  std::vector<std::string> Files;
+  json::Array Checks, Ignored, Unseen, Functions;
   if (!Dir.createOrReport())
     return false;
-  if (!compileAll(Units, Options.Jobs, Dir, Files, Options.HardDeadline))
+  if (!compileForProver(Units, /*HasChecks=*/true, Options.Jobs, Dir, Files,
+                        Options.HardDeadline))
     return false;
   // Otherwise compiling could use up a small share of the budget in every run.
   Options.Deadline +=
@@ -574,7 +591,7 @@ bool runPreconditionEngine(const CheckRequest &Request,
   Query["salt"] = formatv("{0}", json::Value(json::Object(Query))).str();
   Query["milliseconds"] = int64_t(1000 * Options.Seconds);
   Query["driver"] = utf8(DriverPath);
-  Query["units"] = std::move(Files);
+  Query["units"] = Files;
   Query["library"] = namesOfLibrary();
   Query["functions"] = std::move(Functions);
   Query["jobs"] = Options.Jobs;

@@ -96,6 +96,9 @@ struct CheckedFunction : TargetResult {
   /// The change under review, if any, is in its body, or in what it can reach.
   bool IsEdited = false, IsAffected = true;
 
+  /// What the analysis of its loops implies (Loops.h), if that has run.
+  std::optional<PropertyResult> ByLoops;
+
   /// Returns true for main. It is checked as a whole program, because it has no
   /// caller that could establish preconditions.
   bool isMain() const { return Name == "main"; }
@@ -108,6 +111,17 @@ std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units);
 /// Returns true if \p Request selects the `preconditions` engine, and that engine
 /// supports all options and properties in \p Request.
 bool canUsePreconditionEngine(const CheckRequest &Request);
+
+/// Compiles \p Units and the library contracts to bitcode in \p Dir, and appends the
+/// paths to \p Files. Without \p HasChecks, omits sanitizers and contracts. Returns false
+/// after reporting an error. The files are incomplete if \p Deadline has passed.
+bool compileForProver(const std::deque<ListedUnit> &Units, bool HasChecks,
+                      unsigned Jobs, const TemporaryDirectory &Dir,
+                      std::vector<std::string> &Files,
+                      Clock::time_point Deadline);
+
+/// Returns the functions that have a library model.
+std::vector<std::string> namesOfLibrary();
 
 /// The limits and callbacks of runPreconditionEngine().
 struct ProverOptions {

@@ -3,8 +3,10 @@
 #include "driver/check/OneFunction.h"
 #include "driver/check/CandidateViolations.h"
 #include "driver/check/LibraryCheck.h"
+#include "driver/check/Loops.h"
 #include "driver/check/Modular.h"
 #include "driver/portfolio/Models.h"
+#include "driver/report/LoopReport.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
 #include "driver/support/StringUtils.h"
@@ -55,6 +57,8 @@ static int reportEntry(CheckRequest Request, CheckedFunction &F) {
       return IsError;
     outs() << "  test: " << Path << '\n';
   }
+  printLoops(rankLoops(static_cast<const TargetResult &>(F)),
+             Request.Output.ListsLoops);
   return reportTarget(Request, F);
 }
 
@@ -63,7 +67,7 @@ std::optional<int> checkEntry(CheckRequest &Request, TemporaryDirectory &Dir) {
   const CheckRequest Own = std::exchange(Request, forPortfolio(Request));
   if (diagnoseUnusableEngine(Own))
     return IsError;
-  if (!canUsePreconditionEngine(Own) ||
+  if ((!canUsePreconditionEngine(Own) && !analyzesLoops(Own)) ||
       (Own.Files.empty() && Own.Database.empty()))
     return std::nullopt;
   if (!Dir.createOrReport())
@@ -94,6 +98,12 @@ std::optional<int> checkEntry(CheckRequest &Request, TemporaryDirectory &Dir) {
   CheckedFunction &F = Named[0];
   const double Seconds = Own.limits().Seconds;
   const Clock::time_point End = Own.deadline();
+  if (analyzesLoops(Own) && !analyzeLoops(Own, Units, F, End))
+    return statusOfFailure();
+  if (F.IsDone) {
+    concludeLoops(Own, F);
+    return reportEntry(Own, F);
+  }
   if (const Activity Shown(F.Name, PreconditionEngine.str());
       !runPreconditionEngine(Own, Units, F,
                              {Own.jobs(), Seconds / (HasOthers ? 2 : 1),
@@ -104,8 +114,10 @@ std::optional<int> checkEntry(CheckRequest &Request, TemporaryDirectory &Dir) {
   if (F.status() == IsUnknown && !IsCross && Own.fuzzesLibraries() &&
       !fuzzFunction(Own, F, after(Seconds / (IsCandidate ? 2 : 4)), End))
     return statusOfFailure();
+  const bool WasProved = F.status() == IsTrue;
+  concludeLoops(Own, F);
   bool IsForPortfolio =
-      !IsCandidate && all_of(F.Others, [&](const ListedUnit *U) {
+      !IsCandidate && !WasProved && all_of(F.Others, [&](const ListedUnit *U) {
         return is_contained(Own.Files, U->Source.Files[0]);
       });
   // Only the portfolio can execute code for another target.

@@ -2,12 +2,14 @@
 
 #include "driver/check/Work.h"
 #include "driver/check/FunctionChecker.h"
+#include "driver/check/Loops.h"
 #include "driver/check/Slurm.h"
 #include "driver/execution/ProgramInputs.h"
 #include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringSet.h"
@@ -141,9 +143,12 @@ int doWork(const CheckRequest &Request, WorkUnit Work) {
   const CleanupScope Tidy;
   FunctionChecker Each(Its, Its.deadline(),
                        secondsPerFunction(*Its.Seconds, All.size()));
-  if (!Each.prove(Units, All, Each.deadline()) ||
+  if ((analyzesLoops(Its) && !analyzeLoops(Its, Units, All, Each.deadline())) ||
+      !Each.prove(Units, All, Each.deadline()) ||
       !Each.runPortfolio(All, Each.deadline()))
     return statusOfFailure();
+  for (CheckedFunction &F : All)
+    concludeLoops(Its, F);
   Its.Output = {};
   Its.Output.ListsFunctions = true;
   FunctionPrinter Printer;

@@ -1,5 +1,6 @@
 //===- ParseRequest.cpp - From options to a request -----------------------===//
 
+#include "driver/check/Loops.h"
 #include "driver/commands/Commands.h"
 #include "driver/support/Limits.h"
 #include "llvm/Support/Path.h"
@@ -70,10 +71,13 @@ static bool parseValue(const OptionValue &Value, CheckRequest &R) {
                         "must be 'no', 'yes' or 'required'");
   }
   if (Name == "--list") {
-    bool IsWarnings = false;
-    const bool IsValid = Value.choice("functions", "warnings", IsWarnings);
-    (IsWarnings ? R.Output.ListsWarnings : R.Output.ListsFunctions) = true;
-    return IsValid;
+    for (const auto &[Word, Field] :
+         {std::pair("functions", &R.Output.ListsFunctions),
+          {"warnings", &R.Output.ListsWarnings},
+          {"loops", &R.Output.ListsLoops}})
+      if (Value.Text == Word)
+        return *Field = true;
+    return Value.expect(false, "must be 'functions', 'warnings' or 'loops'");
   }
   if (Name == "--preconditions")
     return Value.choice("admissible", "any", R.AllowsAnyPrecondition);
@@ -125,9 +129,11 @@ bool parseRequest(const CommandInfo &Command, Arguments &Args) {
   R.IsStrict = Args.has("--strict");
   // --functions is the older spelling of `--list functions`.
   R.ChecksFunctions =
-      Args.has("--functions") || (R.Output.ListsFunctions && !R.hasEntry());
+      Args.has("--functions") ||
+      ((R.Output.ListsFunctions || R.Output.ListsLoops) && !R.hasEntry());
   // These options ask about each function, and not only for the bugs.
-  R.Output.ListsFunctions |= R.ChecksFunctions || !R.fuzzesLibraries();
+  if (!R.Output.ListsLoops && !(R.usesOnly("none") && analyzesLoops(R)))
+    R.Output.ListsFunctions |= R.ChecksFunctions || !R.fuzzesLibraries();
   R.IsStaged = Args.has("--staged");
   R.UsesSlurm = Args.has("--slurm");
   R.Output.NeedsSteps = R.Output.NeedsPages || !R.Output.SARIF.empty();

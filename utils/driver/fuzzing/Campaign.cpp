@@ -118,8 +118,15 @@ private:
       State->Progress.Workers[I].Mode = Schedule->modeOf(I);
     State->Progress.MaxMegabytes = MegabytesPerJob * std::max(Options.Jobs, 2u);
     State->Progress.Workers[ProbingWorker].Mode = CampaignPrograms;
-    if (Options.Reviewed)
-      Blocks.markChange(*Options.Reviewed, *State);
+    Blocks.markTargets(
+        [&](const std::string &File) -> ArrayRef<Lines> {
+          if (Options.Reviewed)
+            return Options.Reviewed->linesOf(File);
+          return Options.Targets.count(File)
+                     ? ArrayRef<Lines>(Options.Targets.at(File))
+                     : ArrayRef<Lines>();
+        },
+        *State);
     if (const std::error_code Failure = writeWholeFile(
             Build.writable("state"),
             {reinterpret_cast<const char *>(State.get()), sizeof *State}))

@@ -29,6 +29,8 @@ struct CampaignOptions {
   std::function<void(const LibraryBug &)> OnBug;
   /// If set, the search is directed at this change, and old bugs are no errors.
   Change *Reviewed = nullptr;
+  /// Otherwise it is directed at these lines, by canonical path.
+  std::map<std::string, std::vector<Lines>> Targets;
   std::string CorpusDir; ///< Where the corpus is kept between runs, or empty.
 };
 

@@ -66,14 +66,15 @@ LineCoverage BlockLines::coverage(const CampaignState &State) const {
   return Result;
 }
 
-void BlockLines::markChange(const Change &Reviewed,
-                            CampaignState &State) const {
+void BlockLines::markTargets(
+    function_ref<ArrayRef<Lines>(const std::string &)> LinesOf,
+    CampaignState &State) const {
   const auto Raise = [&](unsigned Block, uint8_t Level) {
     State.Proximity[Block] = std::max(State.Proximity[Block], Level);
   };
   std::set<unsigned> Functions;
   for (const auto &[File, Own] : Rows)
-    for (const Lines &Part : Reviewed.linesOf(File)) {
+    for (const Lines &Part : LinesOf(File)) {
       // A changed declaration or a deleted check acts on the code that follows.
       unsigned Last = UINT_MAX;
       for (const unsigned Line : make_first_range(Own))

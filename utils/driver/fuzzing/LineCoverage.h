@@ -25,8 +25,10 @@ public:
   explicit BlockLines(const std::string &Executable);
 
   LineCoverage coverage(const CampaignState &State) const;
-  /// Sets State.Proximity.
-  void markChange(const Change &Reviewed, CampaignState &State) const;
+  /// Sets State.Proximity to the lines that \p LinesOf returns for each file.
+  void markTargets(
+      llvm::function_ref<llvm::ArrayRef<Lines>(const std::string &)> LinesOf,
+      CampaignState &State) const;
 
 private:
   /// For each file, pairs of a line and the index of a block.

@@ -1,5 +1,6 @@
 //===- Json.cpp - Results as JSON -----------------------------------------===//
 
+#include "driver/report/LoopReport.h"
 #include "driver/report/NextStep.h"
 #include "driver/report/Reports.h"
 #include "driver/support/Defaults.h"
@@ -182,6 +183,9 @@ json::Object asJSON(const TargetResult &F, bool IsForPage) {
   addText(O, "assumes", join(F.assumptions(), "; "));
   for (const unsigned Line : F.Ignored)
     append(O, "ignored", Line);
+  if (F.Loops && !IsForPage)
+    for (const LoopResult &L : *F.Loops)
+      append(O, "loops", asJSON(L));
   if (F.CoveredPercent)
     O["coveredPercent"] = *F.CoveredPercent;
   if (F.isUnknownFor(UnknownReason::CandidateBug))

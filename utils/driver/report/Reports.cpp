@@ -3,6 +3,7 @@
 #include "driver/report/Reports.h"
 #include "driver/program/ExcludedExecutions.h"
 #include "driver/report/HtmlReport.h"
+#include "driver/report/LoopReport.h"
 #include "driver/support/Defaults.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/Support/FileSystem.h"
@@ -90,6 +91,7 @@ static bool writeFunctionPages(const CheckRequest &Request,
                                   : "functions");
   json::Array Rows;
   StringSet<> Taken;
+  const std::vector<ListedLoop> Loops = rankLoops(All);
   for (TargetResult &F : All) {
     for (PropertyResult &R : F.Properties) {
       if (R.S != IsFalse || R.Page.empty())
@@ -106,12 +108,17 @@ static bool writeFunctionPages(const CheckRequest &Request,
       if (!writeFile(Path, R.Page))
         return false;
     }
-    Rows.push_back(asJSON(F, /*IsForPage=*/true));
+    if (Loops.empty() || !F.Loops || F.status() == IsFalse)
+      Rows.push_back(asJSON(F, /*IsForPage=*/true));
   }
+  for (const ListedLoop &Each : Loops)
+    if (Each.Loop->Is != LoopResult::Violated)
+      Rows.push_back(asRow(Each));
   return writeOverview(
-      Overview,
-      renderOverview(std::move(Rows), Request.Files, SourceRoot,
-                     describeFunctionProofs(Request.checksDefaults())));
+      Overview, renderOverview(std::move(Rows), Request.Files, SourceRoot,
+                               Loops.empty() ? describeFunctionProofs(
+                                                   Request.checksDefaults())
+                                             : LoopProofAssumption));
 }
 
 int reportFunctions(const CheckRequest &Request,

@@ -3,6 +3,7 @@
 #include "driver/portfolio/Models.h"
 #include "driver/program/SourceCache.h"
 #include "driver/replay/Steps.h"
+#include "driver/report/LoopReport.h"
 #include "driver/report/Reports.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
@@ -136,6 +137,12 @@ json::Object stepLocation(const json::Object &Step, Locator &P) {
   return Location;
 }
 
+json::Array asCodeFlows(json::Array Locations) {
+  return json::Array{json::Object{
+      {"threadFlows",
+       json::Array{json::Object{{"locations", std::move(Locations)}}}}}};
+}
+
 /// Returns the steps of the counterexample in \p V as a SARIF `codeFlows`
 /// array.
 json::Array codeFlows(const PropertyResult &V, Locator &P) {
@@ -163,9 +170,7 @@ json::Array codeFlows(const PropertyResult &V, Locator &P) {
     Locations.push_back(std::move(Location));
     Depth = std::max<int64_t>(0, Depth + (Kind == "entry") - (Kind == "exit"));
   }
-  return json::Array{json::Object{
-      {"threadFlows",
-       json::Array{json::Object{{"locations", std::move(Locations)}}}}}};
+  return asCodeFlows(std::move(Locations));
 }
 
 json::Array logicalLocations(const SourceLine &Where) {
@@ -244,6 +249,32 @@ json::Object violation(StringRef File, const PropertyResult &V, Rules &Known,
   return Found;
 }
 
+json::Object loopResult(const ListedLoop &Listed, Rules &Known, Locator &P) {
+  const LoopResult &L = *Listed.Loop;
+  const std::string &Rule = Listed.Function->worst().Property;
+  const bool IsOpen = L.Is == LoopResult::Unknown;
+  json::Object Where = P.at(L.Where.File, L.Where.Line, L.Where.Column);
+  Where["logicalLocations"] = logicalLocations({"", Listed.Function->Name, 0});
+  json::Object Found{{"ruleId", Rule},
+                     {"ruleIndex", Known.indexOf(Rule)},
+                     {"kind", IsOpen         ? "open"
+                              : L.isProved() ? "pass"
+                                             : "notApplicable"},
+                     {"level", "none"},
+                     {"message", message(describeLoop(L))},
+                     {"locations", json::Array{std::move(Where)}},
+                     {"properties", json::Object{{"suspicion", L.Suspicion}}}};
+  json::Array Steps;
+  for (const LoopNote &Step : L.Path) {
+    json::Object Location = P.at(Step.File, Step.Line, Step.Column);
+    Location["message"] = message(Step.Text);
+    Steps.push_back(json::Object{{"location", std::move(Location)}});
+  }
+  if (!Steps.empty())
+    Found["codeFlows"] = asCodeFlows(std::move(Steps));
+  return Found;
+}
+
 } // namespace
 
 std::string asSARIF(const CheckRequest &Request, ArrayRef<TargetResult> All) {
@@ -271,6 +302,9 @@ std::string asSARIF(const CheckRequest &Request, ArrayRef<TargetResult> All) {
             {"associatedRule",
              json::Object{{"index", Known.indexOf(R.Property)}}}});
   }
+  for (const ListedLoop &Each : rankLoops(All))
+    if (Each.Loop->Is != LoopResult::Violated)
+      Violations.push_back(loopResult(Each, Known, P));
   json::Object Driver{{"name", "TransVer"},
                       {"version", TRANSVER_VERSION},
                       {"semanticVersion", TRANSVER_VERSION},

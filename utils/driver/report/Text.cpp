@@ -4,6 +4,7 @@
 #include "driver/portfolio/Verdict.h"
 #include "driver/program/ExcludedExecutions.h"
 #include "driver/program/SourceCache.h"
+#include "driver/report/LoopReport.h"
 #include "driver/report/NextStep.h"
 #include "driver/report/Reports.h"
 #include "driver/support/Defaults.h"
@@ -290,8 +291,24 @@ static void printRemainingWork(ArrayRef<TargetResult> All, bool AreListed) {
          << '\n';
 }
 
+void FunctionPrinter::printLoopsOf(const CheckRequest &Request,
+                                   ArrayRef<TargetResult> All) {
+  if (none_of(All, [](const TargetResult &F) { return F.Loops.has_value(); }))
+    return;
+  const OutputScope Printing;
+  const std::vector<ListedLoop> Loops = rankLoops(All);
+  // A change is not to blame for the loops that were unknown before it.
+  if (!std::exchange(HasLoops, true) &&
+      (Request.Output.ListsLoops ||
+       (Request.ChangedSince.empty() && !Request.IsStaged)))
+    printLoops(Loops, Request.Output.ListsLoops);
+  if (Printed.insert(countLoops(Loops)).second)
+    outs() << countLoops(Loops) << '\n';
+}
+
 void FunctionPrinter::printAll(const CheckRequest &Request,
                                ArrayRef<TargetResult> All) {
+  printLoopsOf(Request, All);
   std::map<Status, size_t> Count;
   size_t Ignored = 0, Tested = 0;
   bool IsBareMetal = false, IsConditional = false;
@@ -307,10 +324,12 @@ void FunctionPrinter::printAll(const CheckRequest &Request,
     Tested += F.status() == IsUnknown && F.CoveredPercent > 0u;
     IsBareMetal |= is_contained(F.assumptions(), BareMetalAssumption);
   }
-  printRemainingWork(All, Request.Output.ListsFunctions);
-  if (Count[IsTrue])
+  printRemainingWork(All, Request.Output.ListsFunctions && !HasLoops);
+  if (HasLoops)
+    outs() << LoopProofAssumption << '\n';
+  else if (Count[IsTrue])
     outs() << describeFunctionProofs(Request.checksDefaults()) << '\n';
-  if (IsConditional && !Request.Output.ListsFunctions)
+  if (IsConditional && !HasLoops && !Request.Output.ListsFunctions)
     outs() << "some proofs have preconditions or further assumptions, which "
               "--list functions shows\n";
   if (IsBareMetal)

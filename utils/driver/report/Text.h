@@ -30,7 +30,13 @@ public:
   /// Prints the totals of \p All, and the lines that \p Request asks for.
   void printAll(const CheckRequest &Request, llvm::ArrayRef<TargetResult> All);
 
+  /// Prints the loops of \p All if they are analyzed. A later call prints only their
+  /// counts, if those have changed.
+  void printLoopsOf(const CheckRequest &Request,
+                    llvm::ArrayRef<TargetResult> All);
+
 private:
+  bool HasLoops = false;
   std::set<std::string> Printed;
 };
 

@@ -18,6 +18,7 @@
 
 #include "driver/program/CheckSites.h"
 #include "driver/replay/Counterexample.h"
+#include "driver/result/LoopProtocol.h"
 #include "driver/support/Status.h"
 
 namespace transver {
@@ -154,8 +155,11 @@ struct TargetResult {
   std::optional<unsigned> CoveredPercent; ///< Of its lines, by the fuzzer.
   std::string NotCalled; ///< Why the fuzzer does not call it, or empty.
 
+  /// Its own loops and recursion. Set if termination is the only property.
+  std::optional<std::vector<LoopResult>> Loops;
+
   TRANSVER_FIELDS(Name, File, Line, Properties, Warnings, Sites, Ignored,
-                  CoveredPercent, NotCalled)
+                  CoveredPercent, NotCalled, Loops)
 
   /// Returns the result that deserves the most attention.
   const PropertyResult &worst() const;

@@ -89,6 +89,7 @@ struct OutputRequest {
   bool NeedsPages = false, NeedsSteps = false;
   /// For a library, print a line for each function, and each warning in full.
   bool ListsFunctions = false, ListsWarnings = false;
+  bool ListsLoops = false; ///< Print all loops, not just the suspicious ones.
   bool UsesCompetitionWords = false; ///< Print SV-COMP's `true` and `false`.
   TRANSVER_FIELDS(NeedsPages, NeedsSteps)
 };

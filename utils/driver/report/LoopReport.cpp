@@ -1,0 +1,174 @@
+//===- LoopReport.cpp - The results of loops ------------------------------===//
+
+#include "driver/report/LoopReport.h"
+#include "driver/program/SourceCache.h"
+#include "driver/support/Paths.h"
+#include "driver/support/StringUtils.h"
+#include <set>
+
+using namespace llvm;
+
+namespace transver {
+
+/// How many loops and steps fit a screen.
+constexpr size_t MaxLoops = 10, MaxLoopsWithPath = 3, MaxSteps = 4;
+
+std::vector<ListedLoop> rankLoops(ArrayRef<TargetResult> All) {
+  std::vector<ListedLoop> Loops;
+  for (const TargetResult &F : All)
+    if (F.Loops)
+      for (const LoopResult &L : *F.Loops)
+        Loops.push_back({&F, &L});
+  const auto Order = [](const LoopResult &L) {
+    return std::tuple(L.Is, -int(L.Suspicion), StringRef(L.Where.File),
+                      L.Where.Line, L.Where.Column);
+  };
+  llvm::sort(Loops, [&](ListedLoop A, ListedLoop B) {
+    return Order(*A.Loop) < Order(*B.Loop);
+  });
+  std::set<std::tuple<std::string, unsigned, unsigned, bool>> Seen;
+  erase_if(Loops, [&](ListedLoop Each) {
+    const LoopNote &At = Each.Loop->Where;
+    return !Seen.insert({realPath(At.File), At.Line, At.Column,
+                         Each.Loop->IsRecursion})
+                .second;
+  });
+  return Loops;
+}
+
+static std::string kindOf(const LoopResult &L) {
+  return L.IsRecursion ? "recursion" : "loop";
+}
+
+static StringRef outcomeOf(const LoopResult &L) {
+  return std::array{"violated", "unknown", "intended", "proved-if",
+                    "proved"}[L.Is];
+}
+
+std::string describeLoop(const LoopResult &L) {
+  const std::string Subject = "this " + kindOf(L);
+  if (L.Is == LoopResult::Intended)
+    return Subject + " is not meant to end";
+  if (!L.isProved())
+    return Subject + (L.Is == LoopResult::Violated ? " does" : " may") +
+           " not end: " + L.Where.Text;
+  return Subject + " ends" +
+         (L.Assumes.empty() ? "" : " if " + join(L.Assumes, ", and ")) +
+         (!L.Ranking.empty()  ? "; ranking function: " + L.Ranking
+          : L.Assumes.empty() ? " within three iterations"
+                              : "");
+}
+
+std::string countLoops(ArrayRef<ListedLoop> Loops) {
+  std::map<LoopResult::Outcome, size_t> Count;
+  size_t Recursions = 0;
+  for (const ListedLoop &Each : Loops) {
+    ++Count[Each.Loop->Is];
+    Recursions += Each.Loop->IsRecursion;
+  }
+  return countOf(Loops.size() - Recursions, "loop") +
+         (Recursions ? " and " + countOf(Recursions, "recursion") : "") + ": " +
+         utostr(Count[LoopResult::Proved]) + " proved, " +
+         utostr(Count[LoopResult::ProvedIf]) + " proved with assumptions, " +
+         utostr(Count[LoopResult::Violated]) + " violated, " +
+         utostr(Count[LoopResult::Unknown]) + " unknown" +
+         (Count[LoopResult::Intended]
+              ? ", " + utostr(Count[LoopResult::Intended]) + " intended"
+              : "");
+}
+
+static void printDiagnostic(const LoopNote &At, StringRef Level,
+                            const std::string &Text) {
+  Remark Shown = remarkOf(At);
+  Shown.File = relativeTo(realPath("."), At.File);
+  const bool IsWarning = Level == "warning";
+  outs() << styled(outs(), TextStyle::Bold, Shown.location())
+         << styled(outs(), IsWarning ? TextStyle::Warning : TextStyle::Note,
+                   Level + ":")
+         << ' ' << Text << '\n';
+  if (IsWarning)
+    printSourceLine(outs(), SourceCache().line(At.File, At.Line).rtrim(),
+                    At.Line, At.Column);
+}
+
+static void printPath(ArrayRef<LoopNote> Path, size_t Limit) {
+  for (const LoopNote &Step : Path.take_front(Limit))
+    printDiagnostic(
+        Step, "note",
+        Step.Text +
+            (Limit < Path.size() && &Step == &Path[Limit - 1]
+                 ? " (and " + countOf(Path.size() - Limit, "more step") + ")"
+                 : ""));
+}
+
+void printLoops(ArrayRef<ListedLoop> Loops, bool IsComplete) {
+  const OutputScope Printing;
+  size_t Unknown = 0;
+  for (const auto &[Function, L] : Loops) {
+    for (const LoopNote &Each : L->Warnings)
+      printDiagnostic(Each, "warning", Each.Text);
+    if (L->Is != LoopResult::Unknown) {
+      if (IsComplete)
+        printDiagnostic(L->Where, "remark", describeLoop(*L));
+    } else if (IsComplete || ++Unknown <= MaxLoops) {
+      printDiagnostic(L->Where, "warning", describeLoop(*L));
+      printPath(L->Path, IsComplete                    ? SIZE_MAX
+                         : Unknown <= MaxLoopsWithPath ? MaxSteps
+                                                       : 0);
+    }
+  }
+}
+
+void printLostProof(const LoopResult &L, StringRef Base) {
+  const OutputScope Printing;
+  printDiagnostic(L.Where, "warning",
+                  "this " + kindOf(L) + " was proved to end in " + Base.str() +
+                      ", but now " + L.Where.Text);
+  printPath(L.Path, MaxSteps);
+}
+
+static json::Object asJSON(const LoopNote &At, const std::string &Text) {
+  return json::Object{{"file", utf8(At.File)},
+                      {"line", At.Line},
+                      {"column", At.Column},
+                      {"text", utf8(Text)}};
+}
+
+json::Object asJSON(const LoopResult &L) {
+  json::Object O = asJSON(L.Where, describeLoop(L));
+  O["kind"] = kindOf(L);
+  O["verdict"] = outcomeOf(L);
+  O["lastLine"] = L.LastLine;
+  if (L.isProved()) {
+    O["ranking"] = utf8(L.Ranking);
+    O["assumptions"] = json::Array(map_range(L.Assumes, utf8));
+  } else {
+    O["suspicion"] = L.Suspicion;
+    O["path"] = json::Array(map_range(L.Path, [](const LoopNote &Step) {
+      return json::Value(asJSON(Step, Step.Text));
+    }));
+  }
+  return O;
+}
+
+json::Object asRow(const ListedLoop &Listed) {
+  const LoopResult &L = *Listed.Loop;
+  const StringRef Verdict =
+      L.Is > LoopResult::Unknown ? "proved" : outcomeOf(L);
+  json::Object Site = asJSON(L.Where, describeLoop(L)), Row = Site;
+  Site["status"] = Row["verdict"] = Verdict;
+  Row["function"] = utf8(Listed.Function->Name);
+  Row["what"] = utf8(describeLoop(L));
+  if (L.Is == LoopResult::Unknown) {
+    Row["obstacle"] = json::Object(Site);
+    Row["details"] = json::Array(map_range(L.Path, [](const LoopNote &Step) {
+      return utf8("line " + utostr(Step.Line) + ": " + Step.Text);
+    }));
+  }
+  Row["checks"] = json::Object{{"total", 1},
+                               {"proved", int(Verdict == "proved")},
+                               {"sites", json::Array{std::move(Site)}}};
+  return Row;
+}
+
+} // namespace transver
