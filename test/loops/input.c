@@ -1,0 +1,27 @@
+// A loop over a finite input must stop at its end and at an error, and must not read it again.
+// RUN: %expect %s
+#include <errno.h>
+#include <stdio.h>
+#include <sys/socket.h>
+#include <unistd.h>
+char line[80];
+static int next(FILE *f) { return getc(f); }
+
+void characters(FILE *f) { while (next(f) != EOF) {} } // proved-if: the input is finite
+void lines(FILE *f) { while (fgets(line, sizeof line, f)) {} } // proved-if: the input is finite
+void blocks(int fd) { while (read(fd, line, sizeof line) > 0) {} } // proved-if: the input is finite
+void ignores_end(FILE *f) { while (getc(f) != '\n') {} } // unknown
+void ignores_error(int fd) { while (read(fd, line, sizeof line)) {} } // unknown
+void truncates(FILE *f) { for (unsigned char c; (c = getc(f)) != EOF;) {} } // unknown
+void no_room(FILE *f) { while (fgets(line, 1, f)) {} } // unknown
+void rewinds(FILE *f) { while (getc(f) != EOF) rewind(f); } // unknown
+void pushes_back(FILE *f) { for (int c; (c = getc(f)) != EOF;) ungetc(c, f); } // unknown
+void mismatch(int *n) { while (scanf("%d", n) != EOF) {} } // unknown
+void retries(int fd) { while (read(fd, line, 1) < 0 && errno == EINTR) {} } // proved-if: system calls
+void stale_errno(int fd) { while (read(fd, line, 1) <= 0 && errno == EINTR) {} } // unknown
+void options(int n, char **words) { while (getopt(n, words, "a") != -1) {} } // proved-if: the input is finite
+void same_option(int n, char **words) { while (getopt(n, words, "a") != -1) optind--; } // unknown
+void peeks(int fd) { while (recv(fd, line, 4, MSG_PEEK) > 0) {} } // unknown
+void longer(int fd) { while (recv(fd, line, 1, MSG_TRUNC | MSG_PEEK) > 1) {} } // unknown
+void other_errno(void) { while (printf("again") && errno == EINTR) {} } // unknown
+void either(int fd, int in) { while ((in ? read(fd, line, 1) : write(fd, line, 1)) < 0 && errno == EINTR) {} } // proved-if: system calls
