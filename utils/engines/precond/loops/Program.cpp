@@ -8,7 +8,9 @@
 #include "llvm/IR/InstIterator.h"
 #include "llvm/IR/IntrinsicInst.h"
 #include "llvm/IR/LegacyPassManager.h"
+#include "llvm/InitializePasses.h"
 #include "llvm/Pass.h"
+#include "llvm/PassRegistry.h"
 #include "llvm/Transforms/Utils.h"
 #include "llvm/Transforms/Utils/BuildLibCalls.h"
 #include "llvm/Transforms/Utils/Local.h"
@@ -83,6 +85,8 @@ static void makeReducible(Function &F) {
         return isa<CallBase>(B.getTerminator());
       }))
     return;
+  // In LLVM 22, these passes do not register all the analyses that they need.
+  initializeAnalysis(*PassRegistry::getPassRegistry());
   legacy::FunctionPassManager Passes(F.getParent());
   Passes.add(createLowerSwitchPass());
   Passes.add(createFixIrreduciblePass());
