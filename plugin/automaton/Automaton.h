@@ -76,6 +76,7 @@ struct Trigger {
   };
   Kind K;
   TextRange Range;
+  /// For a regular expression, Other holds its spelling, with escapes.
   std::string Text, Other;
   bool IsRegex = false;
   CPattern Pattern;

@@ -63,14 +63,16 @@ private:
 // Triggers without operands
 //===----------------------------------------------------------------------===//
 
-static bool parseRegex(AutomatonReader &In, std::string &Text) {
+static bool parseRegex(AutomatonReader &In, std::string &Text,
+                       std::string &Spelling) {
   TextRange Open = In.token().Range, Body;
   if (!In.L.scanRegex(Body)) {
     In.Diags.error(Open, "expected ']' to match this '['");
     return false;
   }
-  Text = In.Current->usesCPAcheckerSemantics() ? unescapeRegex(In.L.text(Body))
-                                               : In.L.text(Body).str();
+  Spelling = In.L.text(Body).str();
+  Text = In.Current->usesCPAcheckerSemantics() ? unescapeRegex(Spelling)
+                                               : Spelling;
   std::string Problem = checkRegex(Text);
   if (Problem.empty())
     return true;
@@ -82,11 +84,12 @@ static bool parseRegex(AutomatonReader &In, std::string &Text) {
 static std::unique_ptr<Trigger> parseMatchText(AutomatonReader &In,
                                                TextRange Begin) {
   if (In.isPunct("[")) {
-    std::string Regex;
-    if (!parseRegex(In, Regex))
+    std::string Regex, Spelling;
+    if (!parseRegex(In, Regex, Spelling))
       return nullptr;
     auto T = std::make_unique<Trigger>(Trigger::Kind::Regex, In.since(Begin));
     T->Text = std::move(Regex);
+    T->Other = std::move(Spelling);
     T->IsRegex = true;
     return T;
   }
@@ -104,7 +107,7 @@ static std::unique_ptr<Trigger> parseMatchLabel(AutomatonReader &In,
   auto K =
       In.isWord("LABEL") ? Trigger::Kind::Label : Trigger::Kind::FunctionCall;
   In.advance();
-  std::string Text;
+  std::string Text, Spelling;
   bool IsRegex = false;
   if (In.is(Token::Kind::Word)) {
     Text = In.token().Text.str();
@@ -114,7 +117,7 @@ static std::unique_ptr<Trigger> parseMatchLabel(AutomatonReader &In,
     In.advance();
   } else if (In.isPunct("[") && K == Trigger::Kind::Label) {
     IsRegex = true;
-    if (!parseRegex(In, Text))
+    if (!parseRegex(In, Text, Spelling))
       return nullptr;
   } else {
     In.expected(K == Trigger::Kind::Label ? "the name of a label"
@@ -123,6 +126,7 @@ static std::unique_ptr<Trigger> parseMatchLabel(AutomatonReader &In,
   }
   auto T = std::make_unique<Trigger>(K, In.since(Begin));
   T->Text = std::move(Text);
+  T->Other = std::move(Spelling);
   T->IsRegex = IsRegex;
   return T;
 }

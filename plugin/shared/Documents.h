@@ -24,7 +24,7 @@ struct LocatedText {
 };
 
 /// A YAML node with random access. LLVM's nodes can be read only once, and in
-/// order. Only a scalar has a text, which is valid UTF-8.
+/// order. Only a scalar has text, which is valid UTF-8.
 struct YAMLNode : LocatedText {
   enum { Absent, Scalar, Sequence, Mapping } Kind = Absent;
   std::string Key; ///< The key in the parent mapping.

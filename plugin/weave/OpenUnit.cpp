@@ -51,7 +51,7 @@ bool namesCallee(const CExpr *E, StringRef Name) {
 
 bool namesCallee(const Trigger &T, StringRef Name) {
   if (T.K == Trigger::Kind::FunctionCall)
-    return T.IsRegex ? llvm::Regex(T.Text).match(Name) : T.Text == Name;
+    return T.Text == Name;
   return (T.K == Trigger::Kind::Exit && isProgramEnd(Name)) ||
          namesCallee(T.Pattern.Expr.get(), Name) ||
          namesCallee(T.Pattern.Init.get(), Name) ||

@@ -167,13 +167,13 @@ void printTriggerLeaf(raw_ostream &OS, const Trigger &T) {
     OS << quoted(T.Text);
     return;
   case Trigger::Kind::Regex:
-    return printRegex(OS, T.Text);
+    return printRegex(OS, T.Other);
   case Trigger::Kind::Pattern:
     return printPattern(OS, T.Pattern);
   case Trigger::Kind::Label:
     OS << "LABEL ";
     if (T.IsRegex)
-      return printRegex(OS, T.Text);
+      return printRegex(OS, T.Other);
     OS << quoted(T.Text);
     return;
   case Trigger::Kind::FunctionCall:

@@ -31,7 +31,7 @@ public:
     case Trigger::Kind::Pattern:
       return T.Pattern.Expr ? findUndeclared(*T.Pattern.Expr) : StringRef();
     case Trigger::Kind::FunctionCall:
-      return T.IsRegex || isKnown(T.Text) ? StringRef() : StringRef(T.Text);
+      return isKnown(T.Text) ? StringRef() : StringRef(T.Text);
     case Trigger::Kind::And:
       return buildFirstOf(T.Operands);
     case Trigger::Kind::Or: {

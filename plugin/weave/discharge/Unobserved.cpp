@@ -54,7 +54,7 @@ bool mayMatchCall(const Trigger &T, const FunctionDecl &F) {
            namesFunction(Callee, F.getNameAsString());
   }
   case Trigger::Kind::FunctionCall:
-    return T.IsRegex || T.Text == F.getNameAsString();
+    return T.Text == F.getNameAsString();
   case Trigger::Kind::Not:
   case Trigger::Kind::And:
   case Trigger::Kind::Or:

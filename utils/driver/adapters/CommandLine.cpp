@@ -83,9 +83,7 @@ Answer readAnswer(StringRef Engine, const Session &S, const ProcessStatus &E,
 }
 
 CommandLineEngine::CommandLineEngine(const CommandLineTool &Tool)
-    : Engine(Tool.Name, Tool.Description), Tool(Tool) {
-  Caps.Profile = Tool.Profile;
-}
+    : Engine(Tool.Name, Tool.Description), Tool(Tool) {}
 
 std::string CommandLineEngine::locate() const {
   return findProgram({Tool.Executable}, Tool.Variable);

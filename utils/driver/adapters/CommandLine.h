@@ -44,8 +44,6 @@ struct CommandLineTool {
   const char *Arguments;
   /// Regular expressions for the output lines that report a proof and an alarm.
   const char *True, *False;
-  /// The tool's dialect of C; see Capabilities::Profile.
-  const char *Profile = nullptr;
 };
 
 /// The adapter for a CommandLineTool.
