@@ -1,4 +1,5 @@
 //===- Actions.cpp - Parsing actions and targets --------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/AutomatonParser.h"
 #include "llvm/ADT/StringSwitch.h"

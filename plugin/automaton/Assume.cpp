@@ -1,4 +1,5 @@
 //===- Assume.cpp - Assuming that a property holds ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/Assume.h"
 

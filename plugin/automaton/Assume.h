@@ -1,4 +1,5 @@
 //===- Assume.h - Assuming that a property holds ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // After undefined behavior anything can happen, so violations found there are
 // not informative. Once one property is known to be violated, the others are

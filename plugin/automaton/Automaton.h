@@ -1,4 +1,5 @@
 //===- Automaton.h - Instrumentation automata -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An instrumentation automaton (TransVer, section 4) is a tuple (Q, q0, Var,
 // delta, alpha): states, an initial state, automaton variables, transitions

@@ -1,4 +1,5 @@
 //===- AutomatonParser.h - Internals of the automaton parser ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A recursive-descent parser with one function per grammar rule, all reading
 // from one AutomatonReader. Each function returns false or null after reporting

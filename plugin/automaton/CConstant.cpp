@@ -1,4 +1,5 @@
 //===- CConstant.cpp - Validation of C constants --------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The compiler would also reject a malformed constant, but its error would
 // point into the woven program instead of the automaton.

@@ -1,4 +1,5 @@
 //===- CConstant.h - Validation of C constants ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_AUTOMATON_CCONSTANT_H
 #define TRANSVER_AUTOMATON_CCONSTANT_H

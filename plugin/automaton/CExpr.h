@@ -1,4 +1,5 @@
 //===- CExpr.h - C expressions in automata ----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An automaton contains C in three places: patterns (`MATCH {$1 + $2}`),
 // conditions (`ASSERT {x <= 136}`) and operations (`DO {if (c) n = n + 1;}`).

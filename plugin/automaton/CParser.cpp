@@ -1,4 +1,5 @@
 //===- CParser.cpp - C expressions inside automata ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/CParser.h"
 #include "automaton/CConstant.h"

@@ -1,4 +1,5 @@
 //===- CParser.h - Parser for the C inside automata -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A recursive-descent parser, with precedence climbing for operators, for C
 // expressions, the statements of operations, and patterns. It has no symbol

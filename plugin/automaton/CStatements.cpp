@@ -1,4 +1,5 @@
 //===- CStatements.cpp - Parsing operations and patterns ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Operations can be woven into any expression, so they must not contain loops,
 // jumps or declarations. Each of these has a specific diagnostic.

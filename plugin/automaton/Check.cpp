@@ -1,4 +1,5 @@
 //===- Check.cpp - Semantic checks of automata ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Checks the names of states, captures and variables, and warns about dead
 // transitions and unreachable states. Weaving must not change the program's

@@ -1,4 +1,5 @@
 //===- Check.h - Semantic checks of automata --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_AUTOMATON_CHECK_H
 #define TRANSVER_AUTOMATON_CHECK_H

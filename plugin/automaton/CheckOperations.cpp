@@ -1,4 +1,5 @@
 //===- CheckOperations.cpp - Semantic checks of operations ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/Check.h"
 #include "automaton/Headers.h"

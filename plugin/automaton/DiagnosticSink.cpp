@@ -1,4 +1,5 @@
 //===- DiagnosticSink.cpp - Collects diagnostics about automata -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/DiagnosticSink.h"
 

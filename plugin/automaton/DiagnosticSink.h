@@ -1,4 +1,5 @@
 //===- DiagnosticSink.h - Collects diagnostics about automata ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // All parts of the parser report to one sink. It emits at most MaxErrors
 // errors, at most one error per location (so that a lexical error is not

@@ -1,4 +1,5 @@
 //===- Embedded.h - Built-in properties -------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each file of automata/ is embedded in the plugin and in the driver. At run
 // time, a file in one of automataDirectories() overrides the embedded file of

@@ -1,4 +1,5 @@
 //===- Headers.h - The C headers that an automaton names --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_AUTOMATON_HEADERS_H
 #define TRANSVER_AUTOMATON_HEADERS_H

@@ -1,4 +1,5 @@
 //===- Lexer.cpp - Lexer for automaton files ------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/Lexer.h"
 #include "automaton/Embedded.h"

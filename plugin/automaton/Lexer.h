@@ -1,4 +1,5 @@
 //===- Lexer.h - Lexer for automaton files ----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The automata language and the C inside it share their tokens: words, C
 // constants, string literals, C punctuators, and the captures `$1` and `$?`.

@@ -1,4 +1,5 @@
 //===- Liveness.cpp - Liveness properties ---------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/Liveness.h"
 #include "automaton/Parser.h"

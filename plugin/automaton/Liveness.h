@@ -1,4 +1,5 @@
 //===- Liveness.h - Liveness properties -------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `G(request -> F reply)` is expressed by an automaton with a PENDING STATE: no
 // execution may stay in pending states forever or terminate in one. The

@@ -1,4 +1,5 @@
 //===- Locals.cpp - Declarations of an automaton's variables --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/AutomatonParser.h"
 #include "llvm/ADT/StringSwitch.h"

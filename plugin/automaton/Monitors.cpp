@@ -1,4 +1,5 @@
 //===- Monitors.cpp - Automata as run-time monitors -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/Monitors.h"
 #include "automaton/CParser.h"

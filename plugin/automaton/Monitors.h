@@ -1,4 +1,5 @@
 //===- Monitors.h - Automata as run-time monitors ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A verifier explores each nondeterministic choice of an automaton on a path of
 // its own. A monitor has only one execution, so it keeps the set of all

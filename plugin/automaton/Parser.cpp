@@ -1,4 +1,5 @@
 //===- Parser.cpp - Parsing files, automata and states --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/AutomatonParser.h"
 #include "automaton/Headers.h"

@@ -1,4 +1,5 @@
 //===- Parser.h - Parser for the automata language --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Parses the language of docs/reference/automata.md. The parser returns its diagnostics
 // instead of printing them: the plugin shows them through Clang's diagnostics

@@ -1,4 +1,5 @@
 //===- Queries.cpp - CPAchecker's queries to other analyses ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // In CPAchecker an automaton runs alongside other analyses and can query them.
 // Queries about the control location can be woven. All others concern an

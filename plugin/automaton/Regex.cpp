@@ -1,4 +1,5 @@
 //===- Regex.cpp - Regular expressions in automata ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/Regex.h"
 #include "llvm/ADT/StringExtras.h"

@@ -1,4 +1,5 @@
 //===- Regex.h - Regular expressions in automata ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // CPAchecker uses Java's regular expressions, LLVM uses POSIX extended ones.
 // They agree on the features that specifications use, except for a few escapes

@@ -1,4 +1,5 @@
 //===- Sets.cpp - Set variables -------------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // CPAchecker's `LOCAL set<string> held = [];` declares a set of strings or
 // integers. It is queried with `held[$1]` and `held.empty`, and updated with

@@ -1,4 +1,5 @@
 //===- Sets.h - Set variables -----------------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_AUTOMATON_SETS_H
 #define TRANSVER_AUTOMATON_SETS_H

@@ -1,4 +1,5 @@
 //===- Tests.cpp - Tests of variables in triggers -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/AutomatonParser.h"
 #include "automaton/Headers.h"

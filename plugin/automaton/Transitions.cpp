@@ -1,4 +1,5 @@
 //===- Transitions.cpp - Parsing triggers and transitions -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/AutomatonParser.h"
 #include "automaton/Regex.h"

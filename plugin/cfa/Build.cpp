@@ -1,4 +1,5 @@
 //===- Build.cpp - The graph under construction ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The CFA does not represent calls made by `__attribute__((cleanup))`, which
 // have no AST node, or the copies made by `_Atomic` operators and OpenMP data

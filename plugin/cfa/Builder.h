@@ -1,4 +1,5 @@
 //===- Builder.h - Internals of CFA construction ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A CFA is built in one forward walk over the function body. The builder has a
 // current location; each operation adds an edge from there to a new location,

@@ -1,4 +1,5 @@
 //===- CFA.h - Control-flow automata ----------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A control-flow automaton (TransVer, section 3) is (L, l0, G): locations, an
 // initial location, and edges that carry one operation each. A compound

@@ -1,4 +1,5 @@
 //===- Constant.cpp - Constant conditions ---------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `do { ... } while (0)` is not a loop, and a branch on a constant is not a
 // choice. Clang's constant evaluator is slow and nearly every condition reads a

@@ -1,4 +1,5 @@
 //===- Dump.cpp - Prints CFAs as text, Graphviz or JSON -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Tests compare dumps, so the format is stable: locations and edges appear in
 // source order, and operations are printed from the AST (not from macro

@@ -1,4 +1,5 @@
 //===- EvaluationOrder.h - Evaluation order of operands ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // C leaves the order of most evaluations unspecified. The CFA, the weaver and
 // the lowering passes all follow Clang's code generator (for x86-64 and other

@@ -1,4 +1,5 @@
 //===- Expressions.cpp - Evaluation order and conditions of a CFA ---------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The order is that of Clang's code generator. EvaluationOrder.h covers binary
 // operators; in addition:

@@ -1,4 +1,5 @@
 //===- Flow.cpp - Control flow between statements -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The summary differs from Clang's CFG in four ways:
 //

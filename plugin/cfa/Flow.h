@@ -1,4 +1,5 @@
 //===- Flow.h - Control flow between statements -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A compact summary of Clang's CFG. The CFA builder models control flow inside
 // expressions itself, so it needs only two facts from the CFG: which step (full

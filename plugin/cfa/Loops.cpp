@@ -1,4 +1,5 @@
 //===- Loops.cpp - Loop heads of a CFA ------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A loop is a strongly connected component (Tarjan, 1972) that contains an
 // edge. Removing its head leaves the nested loops, which are found recursively,

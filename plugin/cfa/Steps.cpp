@@ -1,4 +1,5 @@
 //===- Steps.cpp - The CFA edges of statements ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A step is a full expression, a declarator, a branch or a jump. Steps are
 // built in source order, so that the CFA reads like the program. Control

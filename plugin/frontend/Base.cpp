@@ -1,4 +1,5 @@
 //===- Base.cpp - The earlier version of a program ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/Units.h"
 #include "output/Object.h"

@@ -1,4 +1,5 @@
 //===- Binding.cpp - Binding the loaded automata to a program -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/Binding.h"
 #include "output/Input.h"

@@ -1,4 +1,5 @@
 //===- Binding.h - Binding the loaded automata to a program -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_FRONTEND_BINDING_H
 #define TRANSVER_FRONTEND_BINDING_H

@@ -1,4 +1,5 @@
 //===- Dump.cpp - Output other than a program -----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/init/AggregateInit.h"
 #include "analysis/ownership/Ownership.h"

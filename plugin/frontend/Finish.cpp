@@ -1,4 +1,5 @@
 //===- Finish.cpp - The stages after printing -----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/Job.h"
 #include "frontend/SecondStage.h"

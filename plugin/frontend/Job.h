@@ -1,4 +1,5 @@
 //===- Job.h - One pass over a translation unit -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A job parses one text, edits its tokens and prints them. The table in
 // Pipeline.cpp lists its stages in order, with the conditions for each.

@@ -1,4 +1,5 @@
 //===- LoadAutomata.cpp - Reading the automata ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/LoadAutomata.h"
 #include "automaton/Assume.h"

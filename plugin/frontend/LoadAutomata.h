@@ -1,4 +1,5 @@
 //===- LoadAutomata.h - Reading the automata --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_FRONTEND_LOADAUTOMATA_H
 #define TRANSVER_FRONTEND_LOADAUTOMATA_H

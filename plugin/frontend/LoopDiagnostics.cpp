@@ -1,4 +1,5 @@
 //===- LoopDiagnostics.cpp - Warnings about loops during a build ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/LoopDiagnostics.h"
 #include "analysis/value/IntervalAnalysis.h"

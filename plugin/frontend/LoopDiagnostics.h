@@ -1,4 +1,5 @@
 //===- LoopDiagnostics.h - Warnings about loops during a build --*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Reports the results of analysis/value/SimpleTermination.h like a compiler warning.
 // The unit is not transformed, and its compilation goes on as usual.

@@ -1,4 +1,5 @@
 //===- Modules.cpp - Stages that are loaded on demand ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/Job.h"
 #include "llvm/Support/Path.h"

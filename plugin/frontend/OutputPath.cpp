@@ -1,4 +1,5 @@
 //===- OutputPath.cpp - Where the output is written -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/OutputPath.h"
 #include "support/Compat.h"

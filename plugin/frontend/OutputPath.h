@@ -1,4 +1,5 @@
 //===- OutputPath.h - Where the output is written ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_FRONTEND_OUTPUTPATH_H
 #define TRANSVER_FRONTEND_OUTPUTPATH_H

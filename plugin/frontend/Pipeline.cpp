@@ -1,4 +1,5 @@
 //===- Pipeline.cpp - The order of the stages -----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/Job.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- Plugin.cpp - The entry point of the Clang plugin -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // With emit=text the plugin runs alongside a normal compilation and observes
 // its parse. With emit=object it replaces the compiled source

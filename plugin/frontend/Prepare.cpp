@@ -1,4 +1,5 @@
 //===- Prepare.cpp - The stages that assemble the program -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/Binding.h"
 #include "frontend/Job.h"

@@ -1,4 +1,5 @@
 //===- SecondStage.cpp - Two-stage transformation -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/SecondStage.h"
 #include "frontend/Units.h"

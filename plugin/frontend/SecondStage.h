@@ -1,4 +1,5 @@
 //===- SecondStage.h - Two-stage transformation -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // After an automaton is woven, its state and variables are ordinary program
 // variables. Transformations that need the complete state therefore run as a

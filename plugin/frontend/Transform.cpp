@@ -1,4 +1,5 @@
 //===- Transform.cpp - The stages that edit the program -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/AddressDependence.h"
 #include "frontend/Job.h"

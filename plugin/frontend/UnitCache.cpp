@@ -1,4 +1,5 @@
 //===- UnitCache.cpp - Parsed and linked units, shared by runs ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/UnitCache.h"
 #include "output/Files.h"

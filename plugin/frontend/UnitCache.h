@@ -1,4 +1,5 @@
 //===- UnitCache.h - Parsed and linked units, shared by runs ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `transver check` runs the plugin some twenty times, and parsing units with
 // their headers is the largest part of a run. The runs therefore share the

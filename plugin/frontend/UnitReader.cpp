@@ -1,4 +1,5 @@
 //===- UnitReader.cpp - Parsing a unit for linking ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/Binding.h"
 #include "frontend/UnitCache.h"

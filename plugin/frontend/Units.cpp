@@ -1,4 +1,5 @@
 //===- Units.cpp - Linking other units and library models -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/Units.h"
 #include "automaton/DiagnosticSink.h"

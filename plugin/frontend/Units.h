@@ -1,4 +1,5 @@
 //===- Units.h - Linking other units and library models ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Adds code to the translation unit being compiled: further units named by the
 // user, and models of the library functions that the program uses

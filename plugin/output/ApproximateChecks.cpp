@@ -1,4 +1,5 @@
 //===- ApproximateChecks.cpp - Sources of false alarms --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/ApproximateChecks.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- ApproximateChecks.h - Sources of false alarms ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A replay confirms an alarm by running the instrumented program, so it cannot
 // expose a check that is itself too strict. This syntactic query finds the

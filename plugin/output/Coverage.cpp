@@ -1,4 +1,5 @@
 //===- Coverage.cpp - Source coverage of instrumented programs ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/Coverage.h"
 #include "support/Compat.h"

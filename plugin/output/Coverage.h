@@ -1,4 +1,5 @@
 //===- Coverage.h - Source coverage of instrumented programs ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `-fcoverage-mapping` attaches counters to regions of the compiled text and
 // ignores line markers. With emit=object that text is the instrumented program,

@@ -1,4 +1,5 @@
 //===- Files.cpp - Atomic output files ------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/Files.h"
 #include "llvm/Support/raw_ostream.h"

@@ -1,4 +1,5 @@
 //===- Files.h - Atomic output files ----------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_OUTPUT_FILES_H
 #define TRANSVER_OUTPUT_FILES_H

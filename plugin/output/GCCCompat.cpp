@@ -1,4 +1,5 @@
 //===- GCCCompat.cpp - Accepting files preprocessed by GCC ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/GCCCompat.h"
 #include "shared/code/Code.h"

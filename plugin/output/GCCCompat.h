@@ -1,4 +1,5 @@
 //===- GCCCompat.h - Accepting files preprocessed by GCC --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // System headers test which compiler includes them, so a `.i` file from GCC can
 // contain constructs that Clang rejects: `_Float32` and related types, and

@@ -1,4 +1,5 @@
 //===- Input.cpp - Reading files that may be compressed -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/Input.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- Input.h - Reading files that may be compressed -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_OUTPUT_INPUT_H
 #define TRANSVER_OUTPUT_INPUT_H

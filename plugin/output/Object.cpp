@@ -1,4 +1,5 @@
 //===- Object.cpp - Compiling the instrumented program --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/Object.h"
 #include "output/Coverage.h"

@@ -1,4 +1,5 @@
 //===- Object.h - Compiling the instrumented program ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // With emit=object, a nested compiler first parses and transforms the unit. The
 // outer compiler, which has not read a token yet, then gets the result as its

@@ -1,4 +1,5 @@
 //===- ProgramFacts.cpp - Features that a program uses --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/ProgramFacts.h"
 #include "output/ApproximateChecks.h"

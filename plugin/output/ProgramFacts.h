@@ -1,4 +1,5 @@
 //===- ProgramFacts.h - Features that a program uses ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Whether an engine's answer is a proof depends on features of the program:
 // verifiers skip inline assembly, a program that reads the clock behaves

@@ -1,4 +1,5 @@
 //===- Report.cpp - Builds the transformation report ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/Report.h"
 #include "llvm/ADT/StringExtras.h"

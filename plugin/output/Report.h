@@ -1,4 +1,5 @@
 //===- Report.h - Builds the transformation report --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The weaver records here what it did with each matched operation, and any
 // caveats. From these the builder derives the report's counts and its two

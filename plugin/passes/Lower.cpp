@@ -1,4 +1,5 @@
 //===- Lower.cpp - Lowering a woven unit for a verifier -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/Lower.h"
 #include "output/Object.h"

@@ -1,4 +1,5 @@
 //===- Lower.h - Lowering a woven unit for a verifier -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_PASSES_LOWER_H
 #define TRANSVER_PASSES_LOWER_H

@@ -1,4 +1,5 @@
 //===- Access.cpp - Reads and writes of memory ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/Access.h"
 #include "support/ast/Visitor.h"

@@ -1,4 +1,5 @@
 //===- Access.h - Reads and writes of memory --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The patterns `{READ($1)}`, `{WRITE($1)}` and `{ACCESS($1)}` match loads,
 // assignments, increments and decrements; `$1` is the accessed lvalue. A

@@ -1,4 +1,5 @@
 //===- Beginnings.cpp - The locations at which statements begin -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/Beginnings.h"
 #include "clang/AST/ASTContext.h"

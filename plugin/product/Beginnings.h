@@ -1,4 +1,5 @@
 //===- Beginnings.h - The locations at which statements begin ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_PRODUCT_BEGINNINGS_H
 #define TRANSVER_PRODUCT_BEGINNINGS_H

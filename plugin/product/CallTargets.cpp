@@ -1,4 +1,5 @@
 //===- CallTargets.cpp - The possible callees of each call ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/CallTargets.h"
 #include "product/Match.h"

@@ -1,4 +1,5 @@
 //===- CallTargets.h - The possible callees of each call --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Resolves calls conservatively, from one traversal of the unit. An indirect
 // call may reach every address-taken function that accepts its number of

@@ -1,4 +1,5 @@
 //===- Candidates.cpp - A prefilter for transitions -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/Candidates.h"
 #include "product/Access.h"

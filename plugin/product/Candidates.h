@@ -1,4 +1,5 @@
 //===- Candidates.h - A prefilter for transitions ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Determines from the kind of an edge (an addition, a call of a particular
 // function, a load) which transitions of an automaton could match it. Most

@@ -1,4 +1,5 @@
 //===- Cases.cpp - Case splits on tests of automaton variables ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/Cases.h"
 

@@ -1,4 +1,5 @@
 //===- Cases.h - Case splits on tests of automaton variables ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // In `MATCH {lock($?)} && n == 1`, the pattern is decided at transformation
 // time, but n is known only at run time. The trigger is therefore split into

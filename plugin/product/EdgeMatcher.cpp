@@ -1,4 +1,5 @@
 //===- EdgeMatcher.cpp - Matching transitions against CFA edges -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/EdgeMatcher.h"
 #include "automaton/Regex.h"

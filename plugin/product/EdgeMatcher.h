@@ -1,4 +1,5 @@
 //===- EdgeMatcher.h - Matching transitions against CFA edges ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Determines, for each state of an automaton, which transitions fire at an edge
 // and on which side of it. A call has two edges: transitions that fire before

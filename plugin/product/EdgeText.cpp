@@ -1,4 +1,5 @@
 //===- EdgeText.cpp - The source text of an edge --------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/EdgeText.h"
 #include "clang/Lex/Lexer.h"

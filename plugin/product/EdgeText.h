@@ -1,4 +1,5 @@
 //===- EdgeText.h - The source text of an edge ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_PRODUCT_EDGETEXT_H
 #define TRANSVER_PRODUCT_EDGETEXT_H

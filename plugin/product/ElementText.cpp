@@ -1,4 +1,5 @@
 //===- ElementText.cpp - Captured expressions as set elements -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/ElementText.h"
 #include "automaton/print/Print.h"

@@ -1,4 +1,5 @@
 //===- ElementText.h - Captured expressions as set elements -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // As in CPAchecker, the elements of a `set<string>` are the printed forms of
 // captured expressions, independent of spacing and position. Two functions that

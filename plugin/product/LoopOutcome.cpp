@@ -1,4 +1,5 @@
 //===- LoopOutcome.cpp - The branches that decide a loop condition --------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/LoopOutcome.h"
 

@@ -1,4 +1,5 @@
 //===- LoopOutcome.h - Branches that decide a loop condition ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The triggers `cond` and `!cond` refer to the whole controlling expression of
 // a loop, whereas the CFA has an edge for each outcome of each atomic

@@ -1,4 +1,5 @@
 //===- LoopsOfEdges.cpp - The loop instances that observe an edge ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/LoopsOfEdges.h"
 

@@ -1,4 +1,5 @@
 //===- LoopsOfEdges.h - The loop instances that observe an edge -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_PRODUCT_LOOPSOFEDGES_H
 #define TRANSVER_PRODUCT_LOOPSOFEDGES_H

@@ -1,4 +1,5 @@
 //===- Match.cpp - Matching C patterns against operations -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/Match.h"
 

@@ -1,4 +1,5 @@
 //===- Match.h - Matching C patterns against operations ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Implements match(rho, op) and vars(rho, op) of the TransVer paper: whether a
 // pattern matches the operation of an edge, and which operands its captures

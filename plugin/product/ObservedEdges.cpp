@@ -1,4 +1,5 @@
 //===- ObservedEdges.cpp - The program as CPAchecker's automata see it ----===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/ObservedEdges.h"
 #include "automaton/CParser.h"

@@ -1,4 +1,5 @@
 //===- ObservedEdges.h - CPAchecker's view of a program ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // OBSERVER and CONTROL automata are written for CPAchecker's CFA, which is
 // coarser than ours. Each of its edges is a statement with at most one side

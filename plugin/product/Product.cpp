@@ -1,4 +1,5 @@
 //===- Product.cpp - The product of a program and its automata ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/Product.h"
 #include "product/CallTargets.h"

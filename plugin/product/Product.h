@@ -1,4 +1,5 @@
 //===- Product.h - The product of program and automata ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Implements the sequentialization operator of the TransVer paper (section 4,
 // Algorithm 1), with the automaton as an observer of executions. For each edge

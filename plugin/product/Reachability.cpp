@@ -1,4 +1,5 @@
 //===- Reachability.cpp - The automaton states that reach each edge -------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/Reachability.h"
 #include <numeric>

@@ -1,4 +1,5 @@
 //===- Reachability.h - The states that reach each edge ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An interprocedural analysis of one automaton over a whole unit, in the
 // functional style of Sharir and Pnueli (1981). For each location it computes a

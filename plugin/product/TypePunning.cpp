@@ -1,4 +1,5 @@
 //===- TypePunning.cpp - Accesses that may overlap a pointer --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/TypePunning.h"
 #include "support/Library.h"

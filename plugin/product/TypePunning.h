@@ -1,4 +1,5 @@
 //===- TypePunning.h - Accesses that may overlap a pointer ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Writing an `int` changes no pointer, unless the two share storage through a
 // union or a pointer cast. This flow-insensitive analysis tracks such

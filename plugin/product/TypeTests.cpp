@@ -1,4 +1,5 @@
 //===- TypeTests.cpp - Evaluation of WHERE clauses ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/Match.h"
 #include "support/ast/LValue.h"

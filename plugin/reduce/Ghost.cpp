@@ -1,4 +1,5 @@
 //===- Ghost.cpp - The reducer with a state variable ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Weaves an automaton into the program that tracks the product's state in a
 // variable. The encoding of a state may vary between locations (StateValues.h).

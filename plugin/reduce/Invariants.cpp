@@ -1,4 +1,5 @@
 //===- Invariants.cpp - Assuming proved loop invariants -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/Invariants.h"
 #include "shared/Findings.h"

@@ -1,4 +1,5 @@
 //===- Invariants.h - Assuming proved loop invariants -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A condition removes executions from the next verifier's task. An invariant
 // removes none, but saves the verifier from having to find it. Each invariant

@@ -1,4 +1,5 @@
 //===- Reduce.cpp - Reducers for conditional model checking ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/Reduce.h"
 #include "automaton/print/Print.h"

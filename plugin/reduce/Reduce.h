@@ -1,4 +1,5 @@
 //===- Reduce.h - Reducers for conditional model checking -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Given a program and a condition (condition/Condition.h), a reducer produces a
 // *residual program*. It contains every path that the condition does not cover,

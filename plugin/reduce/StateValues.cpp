@@ -1,4 +1,5 @@
 //===- StateValues.cpp - Encoding states as variable values ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/StateValues.h"
 #include <numeric>

@@ -1,4 +1,5 @@
 //===- StateValues.h - Encoding states as variable values -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The ghost reducer keeps the condition's state in a variable. The variable
 // only has to distinguish the states that reach the same location, so the value

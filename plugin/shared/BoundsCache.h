@@ -1,4 +1,5 @@
 //===- BoundsCache.h - Layout of the bounds cache ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The monitors' allocator (utils/runtime/allocator/cache.h) keeps a
 // direct-mapped cache from addresses to the ends of their objects, and optimized

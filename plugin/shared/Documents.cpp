@@ -1,4 +1,5 @@
 //===- Documents.cpp - Parsing untrusted JSON and YAML --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/Documents.h"
 #include "llvm/ADT/SmallString.h"

@@ -1,4 +1,5 @@
 //===- Documents.h - Parsing untrusted JSON and YAML ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // LLVM's parsers recurse once for each level of nesting, so a small file can
 // overflow the stack. These wrappers report an error instead.

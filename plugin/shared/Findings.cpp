@@ -1,4 +1,5 @@
 //===- Findings.cpp - Partial results of verifiers and tests --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/Findings.h"
 #include "shared/Documents.h"

@@ -1,4 +1,5 @@
 //===- Findings.h - Partial results of verifiers and tests ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The goals of a program are its calls of reach_error() or, for testing, its
 // branch outcomes. A verifier proves some goals unreachable; a test suite

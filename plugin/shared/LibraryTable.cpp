@@ -1,4 +1,5 @@
 //===- LibraryTable.cpp - Parser of automata/library.txt ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/LibraryTable.h"
 #include "llvm/ADT/STLExtras.h"

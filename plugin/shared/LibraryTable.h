@@ -1,4 +1,5 @@
 //===- LibraryTable.h - Parser of automata/library.txt ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // automata/library.txt classifies external functions by name. Each entry is a
 // line `CLASS: NAME...`, continued on indented lines. A class is either an

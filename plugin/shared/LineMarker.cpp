@@ -1,4 +1,5 @@
 //===- LineMarker.cpp - Line markers in preprocessed source ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/LineMarker.h"
 

@@ -1,4 +1,5 @@
 //===- LineMarker.h - Line markers in preprocessed source -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Parses the directives that map lines of preprocessed source to their origin:
 //

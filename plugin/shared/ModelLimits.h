@@ -1,4 +1,5 @@
 //===- ModelLimits.h - Limits of the library models -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A model that cannot represent every behavior of a library function has a
 // limit (BEYOND in utils/models/models.h). An execution that exceeds it calls

@@ -1,4 +1,5 @@
 //===- Profile.cpp - Output profiles --------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // These definitions follow each tool's documentation or observed behavior;
 // docs/reference/profiles.md gives the source for each.

@@ -1,4 +1,5 @@
 //===- Profile.h - Output profiles ------------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A profile describes the tool that consumes the output: which C constructs its
 // front end cannot handle, and how it spells the three verifier primitives

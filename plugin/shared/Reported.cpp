@@ -1,4 +1,5 @@
 //===- Reported.cpp - The report of a transformation ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/Reported.h"
 #include "llvm/Support/FormatVariadic.h"

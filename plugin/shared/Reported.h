@@ -1,4 +1,5 @@
 //===- Reported.h - The report of a transformation --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The report lists, for each automaton, what was done with each operation that
 // it matched, and whether the instrumentation is sound and free of false

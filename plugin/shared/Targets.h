@@ -1,4 +1,5 @@
 //===- Targets.h - Facts about compilation targets --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SHARED_TARGETS_H
 #define TRANSVER_SHARED_TARGETS_H

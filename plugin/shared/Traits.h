@@ -1,4 +1,5 @@
 //===- Traits.h - The classes of automata/library.txt -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SHARED_TRAITS_H
 #define TRANSVER_SHARED_TRAITS_H

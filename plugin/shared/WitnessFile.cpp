@@ -1,4 +1,5 @@
 //===- WitnessFile.cpp - Reader for YAML witnesses ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/WitnessFile.h"
 

@@ -1,4 +1,5 @@
 //===- WitnessFile.h - Reader for YAML witnesses ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Reads SV-COMP witnesses in the formats 2.0 and 2.1 (Ayaziova et al.,
 // "Software Verification Witnesses 2.0", SPIN 2024). A witness is a list of

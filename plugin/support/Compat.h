@@ -1,4 +1,5 @@
 //===- Compat.h - Support for Clang 14 to 22 --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // This is the only file that may test the version of Clang. Everything else
 // compiles unchanged against each supported version.

@@ -1,4 +1,5 @@
 //===- Convert.cpp - Value-preserving conversions -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/Convert.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- Convert.h - Value-preserving conversions -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Implements FITS($0) for conversions: the original value is representable in
 // the target type or bit-field. As in C, a floating value is truncated first.

@@ -1,4 +1,5 @@
 //===- DataModel.cpp - The data model of the target -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/DataModel.h"
 #include "shared/Targets.h"

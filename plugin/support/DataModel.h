@@ -1,4 +1,5 @@
 //===- DataModel.h - The data model of the target ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Verifiers assume Linux on 32-bit or 64-bit x86. If the target or the user's
 // flags differ, for example in the signedness of char or the size of enums, a

@@ -1,4 +1,5 @@
 //===- Fits.cpp - Overflow checks for integer operations ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/Fits.h"
 #include "support/Compat.h"

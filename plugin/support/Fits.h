@@ -1,4 +1,5 @@
 //===- Fits.h - Overflow checks for integer operations ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Implements the automaton predicate FITS($0): the mathematical result of an
 // integer operation is representable in the type in which it is computed. The

@@ -1,4 +1,5 @@
 //===- FitsExpression.cpp - C expressions for overflow checks -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/Compat.h"
 #include "support/Fits.h"

@@ -1,4 +1,5 @@
 //===- Formats.cpp - printf and scanf format strings ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/Formats.h"
 #include "support/Compat.h"

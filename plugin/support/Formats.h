@@ -1,4 +1,5 @@
 //===- Formats.h - printf and scanf format strings --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The plugin's only parser of format strings, a wrapper of Clang's
 // FormatString.h.

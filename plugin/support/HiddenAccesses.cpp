@@ -1,4 +1,5 @@
 //===- HiddenAccesses.cpp - Memory accessed by builtins -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/HiddenAccesses.h"
 #include "support/Compat.h"

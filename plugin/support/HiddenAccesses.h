@@ -1,4 +1,5 @@
 //===- HiddenAccesses.h - Memory accessed by builtins -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SUPPORT_HIDDENACCESSES_H
 #define TRANSVER_SUPPORT_HIDDENACCESSES_H

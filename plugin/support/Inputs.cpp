@@ -1,4 +1,5 @@
 //===- Inputs.cpp - Names of input functions ------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/Inputs.h"
 

@@ -1,4 +1,5 @@
 //===- Inputs.h - Names of input functions ----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SUPPORT_INPUTS_H
 #define TRANSVER_SUPPORT_INPUTS_H

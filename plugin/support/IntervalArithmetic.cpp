@@ -1,4 +1,5 @@
 //===- IntervalArithmetic.cpp - Arithmetic on intervals -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/IntervalArithmetic.h"
 #include "llvm/IR/ConstantRange.h"

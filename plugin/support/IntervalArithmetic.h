@@ -1,4 +1,5 @@
 //===- IntervalArithmetic.h - Arithmetic on intervals -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Arithmetic on closed, non-empty intervals of mathematical integers. Each
 // operation returns an interval that contains the result for all operand

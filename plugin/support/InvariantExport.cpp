@@ -1,4 +1,5 @@
 //===- InvariantExport.cpp - Loop invariants as C expressions -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/InvariantExport.h"
 #include "shared/code/Code.h"

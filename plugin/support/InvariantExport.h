@@ -1,4 +1,5 @@
 //===- InvariantExport.h - Loop invariants as C expressions -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Collects the invariants and transition invariants that an analysis has
 // proved, expressed in the program's variable names, so that they can be

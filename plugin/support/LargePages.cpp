@@ -1,4 +1,5 @@
 //===- LargePages.cpp - Huge pages for large buffers ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/LargePages.h"
 #include "llvm/Support/Alignment.h"

@@ -1,4 +1,5 @@
 //===- LargePages.h - Huge pages for large buffers --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The page fault on first touching a page costs more than filling the page.
 // Large buffers that are filled sequentially are cheaper with huge pages.

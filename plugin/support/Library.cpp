@@ -1,4 +1,5 @@
 //===- Library.cpp - Effects and traits of external functions -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/Library.h"
 #include "automaton/DiagnosticSink.h"

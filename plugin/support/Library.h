@@ -1,4 +1,5 @@
 //===- Library.h - Effects and traits of external functions -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Classifies functions that have no definition in the translation unit by their
 // names. The effect of a function describes how a call changes the state that

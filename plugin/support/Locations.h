@@ -1,4 +1,5 @@
 //===- Locations.h - Source locations in messages ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The reason why there is no proof names the construct that prevents it.
 //

@@ -1,4 +1,5 @@
 //===- MachineInt.cpp - Arithmetic in C's integer types -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/MachineInt.h"
 #include "clang/Basic/TargetInfo.h"

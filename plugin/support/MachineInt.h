@@ -1,4 +1,5 @@
 //===- MachineInt.h - Arithmetic in C's integer types -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Analyses reason about mathematical integers: if `i < n`, then `i - 1 < n`. In
 // C that is false if the subtraction wraps around. Every analysis of the plugin

@@ -1,4 +1,5 @@
 //===- ModelCode.cpp - Library models versus user code --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/ModelCode.h"
 #include "support/Compat.h"

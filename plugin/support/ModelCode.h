@@ -1,4 +1,5 @@
 //===- ModelCode.h - Library models versus user code ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Library models are linked into the program as ordinary code
 // (passes/link/Models.h), but properties must not report what they compute.

@@ -1,4 +1,5 @@
 //===- ModelSource.h - Helpers for generating model code --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Function harnesses and stubs for undefined functions are generated as C
 // source and parsed together with the program. Their line markers identify them

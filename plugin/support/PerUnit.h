@@ -1,4 +1,5 @@
 //===- PerUnit.h - Results cached for a translation unit --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A fact about a whole translation unit costs a traversal, but its clients often
 // hold only an AST node. Such a fact is computed on first use, and lives as long

@@ -1,4 +1,5 @@
 //===- Reached.cpp - Declarations reachable by name -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/Reached.h"
 #include "support/ast/Visitor.h"

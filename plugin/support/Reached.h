@@ -1,4 +1,5 @@
 //===- Reached.h - Declarations reachable by name ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SUPPORT_REACHED_H
 #define TRANSVER_SUPPORT_REACHED_H

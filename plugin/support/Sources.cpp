@@ -1,4 +1,5 @@
 //===- Sources.cpp - Classifies where a program reads from ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/Sources.h"
 #include "support/Compat.h"

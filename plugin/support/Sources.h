@@ -1,4 +1,5 @@
 //===- Sources.h - Classifies where a program reads from --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Input supplied by the user is finite and bounded by `--input-size`. But a
 // program may also read files that it wrote itself, which have any size, or a

@@ -1,4 +1,5 @@
 //===- TripCountEstimate.cpp - Estimates loop trip counts -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/TripCountEstimate.h"
 #include "support/ast/Visitor.h"

@@ -1,4 +1,5 @@
 //===- TripCountEstimate.h - Estimates loop trip counts ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `for (i = 0; i < 256; i++)` has 256 iterations, and `while (n) n /= 10;` has
 // at most as many as an int has digits. With such an estimate, a bounded model

@@ -1,4 +1,5 @@
 //===- Types.cpp - The names of types in generated code -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/Types.h"
 #include "clang/AST/Attr.h"

@@ -1,4 +1,5 @@
 //===- Types.h - The names of types in generated code -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SUPPORT_TYPES_H
 #define TRANSVER_SUPPORT_TYPES_H

@@ -1,4 +1,5 @@
 //===- ModelBounds.cpp - Behavior at the limits of library models ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ModelBounds.h"
 #include "shared/ModelLimits.h"

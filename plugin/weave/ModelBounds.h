@@ -1,4 +1,5 @@
 //===- ModelBounds.h - Behavior at the limits of models ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A library model that reaches one of its limits (shared/ModelLimits.h) calls
 // an undefined marker function. TransVer's own engines recognize these markers.

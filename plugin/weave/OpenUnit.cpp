@@ -1,4 +1,5 @@
 //===- OpenUnit.cpp - Weaving one of several units ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/OpenUnit.h"
 #include "analysis/effects/CallGraph.h"

@@ -1,4 +1,5 @@
 //===- OpenUnit.h - Weaving one of several units ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The outputs for open units (unit/OtherUnits.h) together form the instrumented
 // program. Each defines the program-wide ghost variables as weak symbols, which

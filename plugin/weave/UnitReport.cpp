@@ -1,4 +1,5 @@
 //===- UnitReport.cpp - Unit-wide entries of the report -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/UnitReport.h"
 #include "analysis/effects/AddressDependence.h"

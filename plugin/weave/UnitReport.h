@@ -1,4 +1,5 @@
 //===- UnitReport.h - Unit-wide entries of the report -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_WEAVE_UNITREPORT_H
 #define TRANSVER_WEAVE_UNITREPORT_H

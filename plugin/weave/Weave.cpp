@@ -1,4 +1,5 @@
 //===- Weave.cpp - Weaving automata into a program ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/Weave.h"
 #include "analysis/effects/PointerAlignment.h"

@@ -1,4 +1,5 @@
 //===- Weave.h - Weaving automata into a program ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Implements the instrumentation operator of the TransVer paper (section 4).
 // The product of the program and the automata yields *sites*: CFA edges at

@@ -1,4 +1,5 @@
 //===- Main.cpp - transver-hang-analyzer ----------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Answers one HangRequest of a monitored program (runtime/hangs/probe.c). The
 // argument is the request's address, standard input is the program's memory,

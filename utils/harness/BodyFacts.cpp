@@ -1,4 +1,5 @@
 //===- BodyFacts.cpp - What a function does with its parameters -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/BodyFacts.h"
 #include "harness/api/Conventions.h"

@@ -1,4 +1,5 @@
 //===- BodyFacts.h - What a function body does with its parameters -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // One pass over the body in source order. A local variable that is assigned a
 // parameter counts as that parameter from then on. Control flow and pointers in

@@ -1,4 +1,5 @@
 //===- DescribeInterface.cpp - A unit's functions as plain data -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/DescribeInterface.h"
 #include "harness/BodyFacts.h"

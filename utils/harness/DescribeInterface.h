@@ -1,4 +1,5 @@
 //===- DescribeInterface.h - A unit's functions as plain data ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The only stage of harness generation that reads the AST
 // (utils/harness/api/Interface.h).

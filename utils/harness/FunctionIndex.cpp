@@ -1,4 +1,5 @@
 //===- FunctionIndex.cpp - Function index for per-function checking -------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/FunctionIndex.h"
 #include "harness/HiddenFaults.h"

@@ -1,4 +1,5 @@
 //===- FunctionIndex.h - Function index for per-function checking -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_HARNESS_FUNCTIONINDEX_H
 #define TRANSVER_HARNESS_FUNCTIONINDEX_H

@@ -1,4 +1,5 @@
 //===- HiddenFaults.cpp - Faults that are invisible in LLVM IR ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/HiddenFaults.h"
 #include "clang/AST/Expr.h"

@@ -1,4 +1,5 @@
 //===- HiddenFaults.h - Faults that are invisible in LLVM IR ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Precondition inference analyzes the IR that Clang generates with sanitizer
 // checks. Some faults leave no trace in it: Clang folds an overflowing

@@ -1,4 +1,5 @@
 //===- Module.cpp - The entry point of the harness generator --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/Job.h"
 #include "harness/DescribeInterface.h"

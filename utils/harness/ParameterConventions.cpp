@@ -1,4 +1,5 @@
 //===- ParameterConventions.cpp - What callers must provide ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/ParameterConventions.h"
 #include "harness/api/Parameters.h"

@@ -1,4 +1,5 @@
 //===- ParameterConventions.h - What callers must provide -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_HARNESS_PARAMETERCONVENTIONS_H
 #define TRANSVER_HARNESS_PARAMETERCONVENTIONS_H

@@ -1,4 +1,5 @@
 //===- Loader.cpp - Loads the plugin into the right Clang only ------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Clang's C++ ABI changes with each major version. The plugin cannot check the
 // version itself, because the dynamic linker rejects it over a mangled name

@@ -1,4 +1,5 @@
 //===- Dataflow.cpp - Forward dataflow analysis over a CFA ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/dataflow/Dataflow.h"
 #include "support/ModelCode.h"

@@ -1,4 +1,5 @@
 //===- Dataflow.h - Forward dataflow analysis over a CFA --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A worklist solver for forward, intraprocedural dataflow problems (Kildall,
 // 1973), with optional widening and narrowing (Cousot and Cousot, 1977). It

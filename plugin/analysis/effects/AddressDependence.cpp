@@ -1,4 +1,5 @@
 //===- AddressDependence.cpp - Uses of numeric addresses ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/AddressDependence.h"
 #include "support/Library.h"

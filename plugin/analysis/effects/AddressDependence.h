@@ -1,4 +1,5 @@
 //===- AddressDependence.h - Uses of numeric addresses ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A verifier gives each object one fixed address, which is not the one that it
 // has at run time. That is harmless while addresses are only moved, offset and

@@ -1,4 +1,5 @@
 //===- CallGraph.cpp - The call graph of a translation unit ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/CallGraph.h"
 #include "support/Library.h"

@@ -1,4 +1,5 @@
 //===- CallGraph.h - The call graph of a translation unit -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The call graph over which interprocedural analyses propagate their facts. It
 // is built on first use from the call sites that CallTargets has collected, so

@@ -1,4 +1,5 @@
 //===- DefUse.cpp - The reads and writes of each CFA edge -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/DefUse.h"
 #include "support/Fits.h"

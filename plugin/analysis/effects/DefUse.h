@@ -1,4 +1,5 @@
 //===- DefUse.h - The reads and writes of each CFA edge ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Computes the definitions and uses of one function, edge by edge, for the
 // mod/ref and liveness analyses. Variables are tracked individually; everything

@@ -1,4 +1,5 @@
 //===- EvalOrderHazards.cpp - Order-dependent operands --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/EvalOrderHazards.h"
 #include "analysis/effects/CallGraph.h"

@@ -1,4 +1,5 @@
 //===- EvalOrderHazards.h - Order-dependent operands ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // In `g + f()`, Clang loads g before it calls f. Many verifiers hoist the call
 // into a statement of its own and load g afterwards. If f modifies g, they

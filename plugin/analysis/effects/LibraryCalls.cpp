@@ -1,4 +1,5 @@
 //===- LibraryCalls.cpp - What a library call reads and writes ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/LibraryCalls.h"
 #include "support/Formats.h"

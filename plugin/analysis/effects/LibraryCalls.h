@@ -1,4 +1,5 @@
 //===- LibraryCalls.h - What a library call reads and writes ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Applies the library table (automata/library.txt) to one call, for the
 // analyses that select the state of a loop. The table says that a function has

@@ -1,4 +1,5 @@
 //===- Literals.cpp - Writes to string literals and constants -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/Literals.h"
 #include "analysis/effects/PointsTo.h"

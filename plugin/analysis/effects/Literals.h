@@ -1,4 +1,5 @@
 //===- Literals.h - Writes to string literals and constants -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Modifying a string literal is undefined although its type allows it: the
 // program crashes or changes a string that is shared. Verifiers treat a literal

@@ -1,4 +1,5 @@
 //===- Liveness.cpp - The variables that determine how a loop continues ---===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/Liveness.h"
 #include "support/ast/Children.h"

@@ -1,4 +1,5 @@
 //===- Liveness.h - Strong liveness within a loop ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Computes strong liveness within one loop, with nothing live at its exits. A
 // variable is live at a location if, before the loop is left, its value can

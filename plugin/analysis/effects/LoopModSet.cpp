@@ -1,4 +1,5 @@
 //===- LoopModSet.cpp - The objects that a loop may modify ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/LoopModSet.h"
 #include "product/TypePunning.h"

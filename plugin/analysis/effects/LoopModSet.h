@@ -1,4 +1,5 @@
 //===- LoopModSet.h - The objects that a loop may modify --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // In an inductive proof, one iteration stands for all of them, so everything
 // that the loop may modify must be havocked first. This whole-program analysis

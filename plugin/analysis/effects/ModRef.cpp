@@ -1,4 +1,5 @@
 //===- ModRef.cpp - Interprocedural mod/ref analysis ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/ModRef.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- ModRef.h - Interprocedural mod/ref analysis --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Computes for a function, including its transitive callees, the globals that
 // it may read and write by name, and whether it may read or write memory

@@ -1,4 +1,5 @@
 //===- PointerAlignment.cpp - Sources of misaligned pointers --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/PointerAlignment.h"
 #include "output/ProgramFacts.h"

@@ -1,4 +1,5 @@
 //===- PointerAlignment.h - Sources of misaligned pointers ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Proves by induction over an execution that every pointer is aligned for its
 // pointee type. Addresses of variables, allocations and pointer arithmetic keep

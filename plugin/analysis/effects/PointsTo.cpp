@@ -1,4 +1,5 @@
 //===- PointsTo.cpp - Inclusion-based points-to analysis ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/PointsTo.h"
 #include "support/Compat.h"

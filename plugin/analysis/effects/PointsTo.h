@@ -1,4 +1,5 @@
 //===- PointsTo.h - Inclusion-based points-to analysis ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A whole-program, flow-, context- and field-insensitive analysis (Andersen,
 // 1994). It over-approximates, for each expression and each object, the set of

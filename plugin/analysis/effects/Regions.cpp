@@ -1,4 +1,5 @@
 //===- Regions.cpp - The loops and recursions that induction abstracts ----===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/LoopModSet.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- Uses.cpp - A syntactic classification of local variables -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/Uses.h"
 #include "support/Library.h"

@@ -1,4 +1,5 @@
 //===- Uses.h - A syntactic classification of local variables ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_ANALYSIS_EFFECTS_USES_H
 #define TRANSVER_ANALYSIS_EFFECTS_USES_H

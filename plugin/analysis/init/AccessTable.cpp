@@ -1,4 +1,5 @@
 //===- AccessTable.cpp - Reads and writes of each operation ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/init/AccessTable.h"
 #include "analysis/value/IntervalTransfer.h"

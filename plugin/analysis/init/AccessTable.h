@@ -1,4 +1,5 @@
 //===- AccessTable.h - Reads and writes of each operation -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The first phase of the analysis in AggregateInit.h. A traversal of a
 // function's AST records, for each operation, the leaves that it reads and

@@ -1,4 +1,5 @@
 //===- AggregateInit.cpp - Initialization of aggregates -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/init/AggregateInit.h"
 #include "analysis/dataflow/Dataflow.h"

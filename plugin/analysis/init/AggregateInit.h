@@ -1,4 +1,5 @@
 //===- AggregateInit.h - Initialization of aggregates -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // ScalarInit.h handles variables that are accessed only by name. This analysis
 // proves that the other locals are written before they are read: arrays,

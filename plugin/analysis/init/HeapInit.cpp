@@ -1,4 +1,5 @@
 //===- HeapInit.cpp - Sources of uninitialized memory ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/init/HeapInit.h"
 #include "analysis/init/AggregateInit.h"

@@ -1,4 +1,5 @@
 //===- HeapInit.h - Sources of uninitialized memory -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The instrumentation does not track which bytes of memory from malloc() or
 // alloca() are initialized, so finding no violation is not a proof for a

@@ -1,4 +1,5 @@
 //===- Leaves.cpp - Numbering of the parts of variables -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/init/Leaves.h"
 #include "support/ast/LValue.h"

@@ -1,4 +1,5 @@
 //===- Leaves.h - Numbering of the parts of variables -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Assigns consecutive numbers to the parts of variables, so that an analysis
 // can keep one bit per part. A leaf is a part that is treated as a unit: a

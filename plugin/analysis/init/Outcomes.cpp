@@ -1,4 +1,5 @@
 //===- Outcomes.cpp - Initialization that depends on a result -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/init/Outcomes.h"
 #include "support/Compat.h"

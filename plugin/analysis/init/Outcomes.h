@@ -1,4 +1,5 @@
 //===- Outcomes.h - Initialization that depends on a result -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Whether a call initializes a variable often depends on its result: `int
 // parse(const char *s, struct date *out)` may return 0 without writing

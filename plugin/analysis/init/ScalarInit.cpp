@@ -1,4 +1,5 @@
 //===- ScalarInit.cpp - Initialization of scalar variables ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/init/ScalarInit.h"
 #include "support/Library.h"

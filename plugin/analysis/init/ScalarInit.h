@@ -1,4 +1,5 @@
 //===- ScalarInit.h - Initialization of scalar variables --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A forward bit-vector analysis that computes, for each location of a function,
 // the cells that may be uninitialized and those that may be initialized. Both

@@ -1,4 +1,5 @@
 //===- OwnerAnalysis.h - State of the ownership analysis --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Internal to Ownership.cpp, which drives the whole-program iteration, and
 // OwnerTransfer.cpp, which analyzes one function.

@@ -1,4 +1,5 @@
 //===- OwnerTransfer.cpp - Transfer functions for ownership ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/dataflow/Dataflow.h"
 #include "analysis/ownership/OwnerAnalysis.h"

@@ -1,4 +1,5 @@
 //===- OwnerUses.cpp - Syntactic facts for ownership ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/ownership/OwnerUses.h"
 #include "analysis/effects/Uses.h"

@@ -1,4 +1,5 @@
 //===- OwnerUses.h - Syntactic facts for ownership --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A syntactic pass that precedes the ownership analysis (Ownership.h). It finds
 // the pointer variables of a function that can own an allocation, those that

@@ -1,4 +1,5 @@
 //===- Ownership.cpp - Ownership of heap allocations ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/ownership/Ownership.h"
 #include "analysis/ownership/OwnerAnalysis.h"

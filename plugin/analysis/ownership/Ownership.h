@@ -1,4 +1,5 @@
 //===- Ownership.h - Ownership of heap allocations --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Many allocations are held by a single variable until they are freed:
 //

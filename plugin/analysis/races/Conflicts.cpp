@@ -1,4 +1,5 @@
 //===- Conflicts.cpp - Which accesses can happen together -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/races/LockSets.h"
 

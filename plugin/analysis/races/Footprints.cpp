@@ -1,4 +1,5 @@
 //===- Footprints.cpp - The memory that threads may share -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/races/Footprints.h"
 #include "support/Compat.h"

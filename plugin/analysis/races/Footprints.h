@@ -1,4 +1,5 @@
 //===- Footprints.h - The memory that threads may share ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Over-approximates the memory that an lvalue designates. An lvalue that names
 // a variable has a range of bytes in it. Any other has the objects that the

@@ -1,4 +1,5 @@
 //===- LockObjects.cpp - Locks that are accessed as data ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/races/LockObjects.h"
 #include "support/ast/LValue.h"

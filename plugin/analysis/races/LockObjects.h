@@ -1,4 +1,5 @@
 //===- LockObjects.h - Locks that are accessed as data ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Reasoning about locks assumes that only the thread library touches them. The
 // points-to analysis cannot tell a lock from the data next to it, so the type of

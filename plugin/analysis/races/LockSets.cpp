@@ -1,4 +1,5 @@
 //===- LockSets.cpp - Who accesses memory, when, and how locked -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/races/LockSets.h"
 #include "analysis/dataflow/Dataflow.h"

@@ -1,4 +1,5 @@
 //===- LockSets.h - Who accesses memory, when, and how locked ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A context-sensitive dataflow analysis of a whole program with POSIX threads.
 // For each access to memory that escapes its thread, it under-approximates the

@@ -1,4 +1,5 @@
 //===- Races.cpp - The operations that may race ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/races/Races.h"
 #include "analysis/races/LockSets.h"

@@ -1,4 +1,5 @@
 //===- Races.h - The operations that may race -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Over-approximates the operations of a whole program that take part in a data
 // race: two threads may perform them at the same time without a common lock

@@ -1,4 +1,5 @@
 //===- Unpublished.cpp - Allocations that no other thread knows -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/races/Unpublished.h"
 #include "support/ModelCode.h"

@@ -1,4 +1,5 @@
 //===- Unpublished.h - Allocations that no other thread knows ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // After `T *p = malloc(...)`, no other thread can access the allocation until the
 // value of `p` is copied. This file finds the uses of a pointer that make no copy.

@@ -1,4 +1,5 @@
 //===- AccessPaths.cpp - Pointers that are stored in memory ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/AccessPaths.h"
 #include "analysis/value/IntervalTransfer.h"

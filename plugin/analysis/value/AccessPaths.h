@@ -1,4 +1,5 @@
 //===- AccessPaths.h - Pointers that are stored in memory -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // After `if (*argv)` or `if (node->next)`, a second read of the same lvalue is
 // not null unless something has been written in between. The interval analysis

@@ -1,4 +1,5 @@
 //===- Arguments.cpp - Writes to the program's arguments ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/Arguments.h"
 #include "analysis/effects/PointsTo.h"

@@ -1,4 +1,5 @@
 //===- Arguments.h - Writes to the program's arguments ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `argv[i]` points to a string if `i < argc`. Most programs start by relying on
 // that, and the interval analysis (IntervalAnalysis.h) can assume it as long as

@@ -1,4 +1,5 @@
 //===- BufferBounds.cpp - Buffer bounds and string lengths ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/dataflow/Dataflow.h"
 #include "analysis/value/BufferBoundsState.h"

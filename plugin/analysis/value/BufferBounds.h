@@ -1,4 +1,5 @@
 //===- BufferBounds.h - Buffer bounds and string lengths --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Intervals (IntervalAnalysis.h) prove `a[i]` in bounds only if both the index
 // and the size have constant bounds. Typical C code does not have them:

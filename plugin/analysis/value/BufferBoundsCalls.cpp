@@ -1,4 +1,5 @@
 //===- BufferBoundsCalls.cpp - Buffer bounds transfer of calls ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/BufferBoundsState.h"
 #include "support/Formats.h"

@@ -1,4 +1,5 @@
 //===- BufferBoundsRelations.cpp - Relations of indices to pointers -------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/BufferBoundsState.h"
 #include "support/ast/LValue.h"

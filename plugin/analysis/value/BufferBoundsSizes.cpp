@@ -1,4 +1,5 @@
 //===- BufferBoundsSizes.cpp - Capacities and string lengths --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/BufferBoundsState.h"
 #include "support/ast/Attributes.h"

@@ -1,4 +1,5 @@
 //===- BufferBoundsState.h - State of buffer bounds -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Internal to the BufferBounds*.cpp files. A State stores the relations of
 // BufferBounds.h as bit sets in a table with one row per integer and one column

@@ -1,4 +1,5 @@
 //===- BufferBoundsTransfer.cpp - Buffer bounds transfer functions --------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/BufferBoundsState.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- ClobberedOperands.cpp - Operands changed by later operands ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/ClobberedOperands.h"
 #include "cfa/EvaluationOrder.h"

@@ -1,4 +1,5 @@
 //===- ClobberedOperands.h - Operands changed by later ones -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The value analyses evaluate an operation's operands in the state just before
 // the operation, when all operands have had their side effects. That is wrong

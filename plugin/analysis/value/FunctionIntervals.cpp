@@ -1,4 +1,5 @@
 //===- FunctionIntervals.cpp - Interval analysis of one function ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/FunctionIntervals.h"
 #include "analysis/value/Arguments.h"

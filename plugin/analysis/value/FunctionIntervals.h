@@ -1,4 +1,5 @@
 //===- FunctionIntervals.h - Interval analysis of one function --*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The intraprocedural part of the interval analysis (IntervalAnalysis.h): runs
 // the dataflow solver on one function and extracts results from the fixpoint.

@@ -1,4 +1,5 @@
 //===- IntervalAnalysis.cpp - Interval analysis ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The interprocedural part. After classifying the globals, it analyzes the
 // functions in four phases:

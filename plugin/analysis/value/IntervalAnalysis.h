@@ -1,4 +1,5 @@
 //===- IntervalAnalysis.h - Interval analysis -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Many checks are redundant because of a nearby condition: `i++` under `i < n`
 // cannot overflow, `p->next` after `if (!p) return` does not dereference null,

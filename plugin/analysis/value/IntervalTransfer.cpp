@@ -1,4 +1,5 @@
 //===- IntervalTransfer.cpp - Interval evaluation of expressions ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/Memory.h"

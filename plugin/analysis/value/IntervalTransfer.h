@@ -1,4 +1,5 @@
 //===- IntervalTransfer.h - Interval domain and transfer --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The abstract domain and the transfer functions of the interval analysis
 // (IntervalAnalysis.h): abstract evaluation of expressions, refinement by

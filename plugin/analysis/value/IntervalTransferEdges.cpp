@@ -1,4 +1,5 @@
 //===- IntervalTransferEdges.cpp - Interval transfer of CFA edges ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/Memory.h"

@@ -1,4 +1,5 @@
 //===- LoopCounters.cpp - Bounds of counters in loops ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/LoopCounters.h"
 #include "llvm/ADT/STLExtras.h"

@@ -1,4 +1,5 @@
 //===- LoopCounters.h - Bounds of counters in loops -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 //      for (int i = 0; i < n; i++)
 //        if (lines[i][0] == '#')

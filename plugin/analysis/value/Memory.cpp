@@ -1,4 +1,5 @@
 //===- Memory.cpp - Unit-wide facts about strings and allocations ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/Memory.h"
 #include "analysis/effects/CallGraph.h"

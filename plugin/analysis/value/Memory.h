@@ -1,4 +1,5 @@
 //===- Memory.h - Unit-wide facts about memory ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The flow-insensitive facts that the buffer-bounds analysis (BufferBounds.h)
 // needs about a whole unit: which calls may free or write memory, and whether

@@ -1,4 +1,5 @@
 //===- RecordValues.cpp - Recording of operand values ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/RecordValues.h"
 #include "support/ast/Children.h"

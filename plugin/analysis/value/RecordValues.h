@@ -1,4 +1,5 @@
 //===- RecordValues.h - Recording of operand values -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_ANALYSIS_VALUE_RECORDVALUES_H
 #define TRANSVER_ANALYSIS_VALUE_RECORDVALUES_H

@@ -1,4 +1,5 @@
 //===- SimpleTermination.cpp - Termination of simple loops ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/SimpleTermination.h"
 #include "analysis/value/BufferBounds.h"

@@ -1,4 +1,5 @@
 //===- SimpleTermination.h - Termination of simple loops --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Most loops terminate for one of three simple reasons: every iteration moves a
 // variable in one direction without wrapping around, divides a non-zero number,

@@ -1,4 +1,5 @@
 //===- StackUsage.cpp - Bounds on the size of the stack -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/StackUsage.h"
 #include "analysis/effects/CallGraph.h"

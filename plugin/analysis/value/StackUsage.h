@@ -1,4 +1,5 @@
 //===- StackUsage.h - Bounds on the size of the stack -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The size of a stack frame is up to the compiler, so it is bracketed: it lies
 // between the space that the variables need in an unoptimized build, and an

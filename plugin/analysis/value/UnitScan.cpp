@@ -1,4 +1,5 @@
 //===- UnitScan.cpp - Unit-wide facts about globals and functions ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/UnitScan.h"
 #include "analysis/value/IntervalTransfer.h"

@@ -1,4 +1,5 @@
 //===- UnitScan.h - Facts about globals and functions -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // One syntactic pass that precedes the interval analysis. It determines which
 // functions have only known callers, so that argument ranges can be passed to

@@ -1,4 +1,5 @@
 //===- Widening.cpp - Widening with thresholds ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/Widening.h"
 #include "llvm/ADT/STLExtras.h"

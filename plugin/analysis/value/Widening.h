@@ -1,4 +1,5 @@
 //===- Widening.h - Widening with thresholds --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Plain interval widening moves an unstable bound straight to the end of its
 // type. Widening with thresholds (Blanchet et al., 2003) moves it to the next

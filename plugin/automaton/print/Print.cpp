@@ -1,4 +1,5 @@
 //===- Print.cpp - Automata as text ---------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/print/Print.h"
 #include "automaton/CParser.h"

@@ -1,4 +1,5 @@
 //===- Print.h - Printing automata as text and graphs -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_AUTOMATON_PRINT_PRINT_H
 #define TRANSVER_AUTOMATON_PRINT_PRINT_H

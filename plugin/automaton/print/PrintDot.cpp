@@ -1,4 +1,5 @@
 //===- PrintDot.cpp - Automata as graphs ----------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Follows the usual notation: an arrow into the initial state, annotations
 // below state names, a double border for target states, and edges labeled with

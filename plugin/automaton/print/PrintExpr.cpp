@@ -1,4 +1,5 @@
 //===- PrintExpr.cpp - C expressions as text ------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Parentheses are printed where precedence requires them, and where Clang's
 // -Wall -Wextra would warn without them, since woven programs must compile

@@ -1,4 +1,5 @@
 //===- PrintParts.h - Printing parts of automata ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Helpers shared by the text printer and the Graphviz printer.
 //

@@ -1,4 +1,5 @@
 //===- ShowDiagnostics.cpp - Printing automaton diagnostics ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/print/ShowDiagnostics.h"
 #include "llvm/ADT/StringExtras.h"

@@ -1,4 +1,5 @@
 //===- ShowDiagnostics.h - Printing automaton diagnostics -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_AUTOMATON_PRINT_SHOWDIAGNOSTICS_H
 #define TRANSVER_AUTOMATON_PRINT_SHOWDIAGNOSTICS_H

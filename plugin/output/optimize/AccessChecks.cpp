@@ -1,4 +1,5 @@
 //===- AccessChecks.cpp - Fast paths for access checks --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/optimize/AccessChecks.h"
 #include "output/optimize/RuntimeCalls.h"

@@ -1,4 +1,5 @@
 //===- AccessChecks.h - Fast paths for access checks ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A check of a memory access passes through the optimizer as one call. Here it
 // is put behind a test of the bounds cache (shared/BoundsCache.h), so the call

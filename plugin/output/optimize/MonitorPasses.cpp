@@ -1,4 +1,5 @@
 //===- MonitorPasses.cpp - LLVM passes for monitors -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/optimize/MonitorPasses.h"
 #include "output/optimize/AccessChecks.h"

@@ -1,4 +1,5 @@
 //===- MonitorPasses.h - LLVM passes for monitors ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A sanitizer instruments code that is already optimized. A monitor is woven
 // into the source, where its calls would block most optimizations. Two passes

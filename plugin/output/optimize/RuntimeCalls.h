@@ -1,4 +1,5 @@
 //===- RuntimeCalls.h - Calls of the monitors' runtime ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_OUTPUT_OPTIMIZE_RUNTIMECALLS_H
 #define TRANSVER_OUTPUT_OPTIMIZE_RUNTIMECALLS_H

@@ -1,4 +1,5 @@
 //===- ApplyChanges.cpp - Printing source files with their changes --------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/readable/ApplyChanges.h"
 #include "output/readable/Wrap.h"

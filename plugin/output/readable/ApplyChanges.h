@@ -1,4 +1,5 @@
 //===- ApplyChanges.h - Printing source files with their changes -*- C++
+// SPDX-License-Identifier: Apache-2.0
 //-*-===//
 //
 // Clang's Rewriter is not used, because the layout of a change depends on the

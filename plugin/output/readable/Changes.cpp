@@ -1,4 +1,5 @@
 //===- Changes.cpp - The output as changes to the source files ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/readable/Changes.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- Changes.h - The output as changes to the source files ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The source is a sequence of spans: runs of tokens, whole macro uses and pragmas. A
 // span is kept if its tokens appear in the output unchanged and next to each

@@ -1,4 +1,5 @@
 //===- Includes.cpp - The directives of the readable output ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/readable/Includes.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- Includes.h - The directives of the readable output -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The output is one file, often in another directory than the input. A header
 // with changes is therefore copied into it, together with the headers that lead

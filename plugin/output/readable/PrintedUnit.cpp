@@ -1,4 +1,5 @@
 //===- PrintedUnit.cpp - The tokens of the preprocessed output ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/readable/PrintedUnit.h"
 #include "shared/LineMarker.h"

@@ -1,4 +1,5 @@
 //===- PrintedUnit.h - The tokens of the preprocessed output ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The readable form (Readable.h) is derived from the preprocessed one. This
 // class splits that text into tokens and decides where statements begin and how

@@ -1,4 +1,5 @@
 //===- Readable.cpp - The output as the user's own file -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/readable/Readable.h"
 #include "output/Object.h"

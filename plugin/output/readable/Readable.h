@@ -1,4 +1,5 @@
 //===- Readable.h - The output as the user's own file -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // All transformations edit preprocessed tokens, and so need not know about
 // macros and headers. The readable form is computed afterwards, by carrying the

@@ -1,4 +1,5 @@
 //===- SourceRecord.cpp - What depends on the place of the source ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "output/readable/SourceRecord.h"
 #include "support/Compat.h"

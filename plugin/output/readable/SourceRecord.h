@@ -1,4 +1,5 @@
 //===- SourceRecord.h - What depends on the place of the source -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Most source text means the same in any file. This class records the
 // exceptions while the preprocessor runs.

@@ -1,4 +1,5 @@
 //===- Wrap.cpp - Breaking long lines -------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A greedy algorithm: each line ends at the cheapest space in its second half.
 // Only spaces are replaced, so the operands of `#` keep their spelling.

@@ -1,4 +1,5 @@
 //===- Wrap.h - Breaking long lines -----------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_OUTPUT_READABLE_WRAP_H
 #define TRANSVER_OUTPUT_READABLE_WRAP_H

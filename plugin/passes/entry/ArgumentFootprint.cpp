@@ -1,4 +1,5 @@
 //===- ArgumentFootprint.cpp - Memory reachable from pointer arguments ----===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/entry/ArgumentFootprint.h"
 #include "support/Library.h"

@@ -1,4 +1,5 @@
 //===- ArgumentFootprint.h - Footprints of arguments -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An undefined function may modify all memory that is reachable from its
 // arguments. Its stub (ExternalStubs.h) is generated from the parameter types,

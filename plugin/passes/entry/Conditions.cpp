@@ -1,4 +1,5 @@
 //===- Conditions.cpp - Candidate preconditions from templates ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/entry/Conditions.h"
 #include "support/Types.h"

@@ -1,4 +1,5 @@
 //===- Conditions.h - Candidate preconditions from templates ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Instantiates templates such as `n != 0`, `p != NULL` and `i < the number of
 // elements at a` with the inputs of a function. Each candidate has a

@@ -1,4 +1,5 @@
 //===- Entry.cpp - Verification harness for one function ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/entry/Entry.h"
 #include "automaton/DiagnosticSink.h"

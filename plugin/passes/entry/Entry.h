@@ -1,4 +1,5 @@
 //===- Entry.h - Verification harness for one function ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // To verify a function in isolation, this generates a main that calls it with
 // arbitrary arguments of the parameter types. Numbers are nondeterministic. A

@@ -1,4 +1,5 @@
 //===- ExternalStubs.cpp - Stubs for undefined functions ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/entry/ExternalStubs.h"
 #include "product/Match.h"

@@ -1,4 +1,5 @@
 //===- ExternalStubs.h - Stubs for undefined functions ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A function that has no definition, no library model (passes/link/Models.h)
 // and no entry in the library table gets a stub with the behavior of a typical

@@ -1,4 +1,5 @@
 //===- InputUsage.cpp - How a function uses its inputs --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/entry/InputUsage.h"
 #include "support/Library.h"

@@ -1,4 +1,5 @@
 //===- InputUsage.h - How a function uses its inputs ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A syntactic summary of the code that a function transitively refers to. The
 // harness uses it to omit inputs that the function cannot distinguish. For

@@ -1,4 +1,5 @@
 //===- OperandConditions.cpp - Candidate preconditions from operations ----===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/entry/OperandConditions.h"
 #include "support/ast/Visitor.h"

@@ -1,4 +1,5 @@
 //===- OperandConditions.h - Candidate preconditions from operations -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `names[2 - code]` is in bounds only if `2 - code < 10`, and `1 << n` is
 // defined only if `n < 32`. If the operands depend only on parameters, such a

@@ -1,4 +1,5 @@
 //===- PointerUses.cpp - How a program uses pointer values ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/entry/PointerUses.h"
 #include "product/Match.h"

@@ -1,4 +1,5 @@
 //===- PointerUses.h - How a program uses pointer values --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A stub (ExternalStubs.h) needs to create only the parts of its result that
 // the program can observe. This syntactic analysis finds the struct members

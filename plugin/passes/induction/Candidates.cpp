@@ -1,4 +1,5 @@
 //===- Candidates.cpp - User-supplied loop annotations --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/induction/Candidates.h"
 #include "automaton/CParser.h"

@@ -1,4 +1,5 @@
 //===- Candidates.h - User-supplied loop annotations ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A user, a witness or another engine can suggest ranking functions and
 // invariants:

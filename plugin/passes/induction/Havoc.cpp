@@ -1,4 +1,5 @@
 //===- Havoc.cpp - Abstracting untracked objects --------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/induction/Havoc.h"
 #include "cfa/EvaluationOrder.h"

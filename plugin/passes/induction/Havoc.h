@@ -1,4 +1,5 @@
 //===- Havoc.h - Abstracting untracked objects ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Rewrites the program's functions so that untracked objects
 // (analysis/effects/LoopModSet.h) are neither read nor written and external

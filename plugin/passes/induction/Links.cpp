@@ -1,4 +1,5 @@
 //===- Links.cpp - Allocation order in lists and trees --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/induction/Links.h"
 #include "support/ModelCode.h"

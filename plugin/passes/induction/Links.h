@@ -1,4 +1,5 @@
 //===- Links.h - Allocation order in lists and trees ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Heap contents are untracked (analysis/effects/LoopModSet.h), so the next node
 // of a list could be any node, and no traversal could be proved to terminate.

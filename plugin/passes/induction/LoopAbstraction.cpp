@@ -1,4 +1,5 @@
 //===- LoopAbstraction.cpp - Loop abstraction for induction ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/induction/LoopAbstraction.h"
 #include "analysis/effects/AddressDependence.h"

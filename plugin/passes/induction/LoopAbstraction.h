@@ -1,4 +1,5 @@
 //===- LoopAbstraction.h - Loop abstraction for induction -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Cuts every cycle of the program at a cut point: a loop head, the target of a
 // backward `goto`, or the entry of a recursive function. The result is a sketch

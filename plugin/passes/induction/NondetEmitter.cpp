@@ -1,4 +1,5 @@
 //===- NondetEmitter.cpp - Nondeterministic values in a sketch ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/induction/Havoc.h"
 #include "shared/code/Fixed.h"

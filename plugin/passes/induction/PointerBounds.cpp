@@ -1,4 +1,5 @@
 //===- PointerBounds.cpp - Pointers that stay in their objects ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/induction/PointerBounds.h"
 #include "product/LoopOutcome.h"

@@ -1,4 +1,5 @@
 //===- PointerBounds.h - Pointers that stay in their objects ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A havocked pointer is normally assumed to have a small offset, which makes its
 // offset a ranking function. That is justified only if something stops it at the

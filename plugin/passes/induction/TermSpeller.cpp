@@ -1,4 +1,5 @@
 //===- TermSpeller.cpp - Spelling an expression at a loop head ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/induction/TermSpeller.h"
 #include "support/Types.h"

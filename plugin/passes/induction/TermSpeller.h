@@ -1,4 +1,5 @@
 //===- TermSpeller.h - Spelling an expression at a loop head ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A term is needed in three forms (shared/sketch/Sketch.h): as code, for
 // display, and with delimiters around its lvalues. It is spelled once, as a

@@ -1,4 +1,5 @@
 //===- Terms.cpp - Candidate terms at a cut point -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/induction/Terms.h"
 #include "passes/induction/TermSpeller.h"

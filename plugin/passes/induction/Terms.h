@@ -1,4 +1,5 @@
 //===- Terms.h - Candidate terms at a cut point -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Collects the terms from which invariants and ranking functions are built: the
 // variables that a loop modifies, and the expressions that the program

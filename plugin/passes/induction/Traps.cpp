@@ -1,4 +1,5 @@
 //===- Traps.cpp - Operations that may end an execution -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A recurrent set proves non-termination only if every iteration completes. An
 // iteration that exits, traps or violates an assumption never reaches the

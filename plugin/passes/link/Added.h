@@ -1,4 +1,5 @@
 //===- Added.h - C templates for helper functions ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_PASSES_LINK_ADDED_H
 #define TRANSVER_PASSES_LINK_ADDED_H

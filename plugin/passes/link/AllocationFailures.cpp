@@ -1,4 +1,5 @@
 //===- AllocationFailures.cpp - Injection of allocation failures ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/AllocationFailures.h"
 #include "passes/link/Added.h"

@@ -1,4 +1,5 @@
 //===- AllocationFailures.h - Injection of allocation failures --*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // By default, allocations are assumed to succeed, because most programs do not
 // handle running out of memory. The exception is code that executes `p =

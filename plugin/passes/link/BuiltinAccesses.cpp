@@ -1,4 +1,5 @@
 //===- BuiltinAccesses.cpp - Explicit memory accesses of builtins ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/BuiltinAccesses.h"
 #include "passes/link/Added.h"

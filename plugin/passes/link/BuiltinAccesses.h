@@ -1,4 +1,5 @@
 //===- BuiltinAccesses.h - Explicit memory accesses of builtins -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `__atomic_store_n(p, ...)` and `__builtin_add_overflow(a, b, p)` access *p,
 // but no CFA edge represents the access. To make it visible to automata, p is

@@ -1,4 +1,5 @@
 //===- BuiltinAliases.cpp - Builtin names of library functions ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/BuiltinAliases.h"
 #include "support/Compat.h"

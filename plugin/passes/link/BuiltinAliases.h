@@ -1,4 +1,5 @@
 //===- BuiltinAliases.h - Builtin names of library functions ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A compiler treats `__builtin_memcpy` as `memcpy`, but verifiers treat it as
 // an unknown function. Such calls are therefore redirected to the library

@@ -1,4 +1,5 @@
 //===- Cleanups.cpp - Explicit calls of cleanup functions -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/Cleanups.h"
 #include "support/Types.h"

@@ -1,4 +1,5 @@
 //===- Cleanups.h - Explicit calls of cleanup functions ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Verifiers ignore `__attribute__((cleanup(f)))`, and no CFA edge represents
 // the call. The attribute is therefore replaced by a call of f at every exit

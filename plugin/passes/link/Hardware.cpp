@@ -1,4 +1,5 @@
 //===- Hardware.cpp - The environment of bare-metal programs --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/Hardware.h"
 #include "passes/link/Added.h"

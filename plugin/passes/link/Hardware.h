@@ -1,4 +1,5 @@
 //===- Hardware.h - The environment of bare-metal programs ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Rewrites firmware so that verifiers, and executions without the device, see
 // what the hardware and interrupt handlers may do:

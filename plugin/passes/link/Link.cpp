@@ -1,4 +1,5 @@
 //===- Link.cpp - Linking translation units as C source -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/Link.h"
 #include "support/source/LineMarkers.h"

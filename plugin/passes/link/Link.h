@@ -1,4 +1,5 @@
 //===- Link.h - Linking translation units as C source -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // This is the second step of linking; UnitText.h is the first. A name with
 // external linkage denotes the same entity in all units and is kept. When other

@@ -1,4 +1,5 @@
 //===- ModelMacros.cpp - Specialization of library models -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/ModelMacros.h"
 #include "passes/link/Streams.h"

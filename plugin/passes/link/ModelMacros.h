@@ -1,4 +1,5 @@
 //===- ModelMacros.h - Specialization of library models ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The library models are cheaper to verify if they omit behavior that the
 // program cannot observe. Syntactic checks of the program determine the macros

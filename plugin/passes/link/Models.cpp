@@ -1,4 +1,5 @@
 //===- Models.cpp - Selection of library models ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/Models.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- Models.h - Selection of library models -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A library model is a C function that describes the possible behavior of a
 // function of the C library or the operating system (utils/models). Like a

@@ -1,4 +1,5 @@
 //===- ScanfCalls.cpp - Specialization of scanf for constant formats ------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/ScanfCalls.h"
 #include "passes/link/Added.h"

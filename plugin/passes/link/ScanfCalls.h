@@ -1,4 +1,5 @@
 //===- ScanfCalls.h - Specialization of scanf for constant formats -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A general model of `scanf` interprets the format at run time, which few
 // verifiers can handle. A call with a constant format, such as

@@ -1,4 +1,5 @@
 //===- Signals.cpp - Modeling asynchronous signal handlers ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/Signals.h"
 #include "passes/link/Added.h"

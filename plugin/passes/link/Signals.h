@@ -1,4 +1,5 @@
 //===- Signals.h - Modeling asynchronous signal handlers --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A signal handler can run between any two operations. As in partial-order
 // reduction, its position matters only relative to accesses to the variables

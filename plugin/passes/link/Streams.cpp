@@ -1,4 +1,5 @@
 //===- Streams.cpp - Ruling out uses of closed streams --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/Streams.h"
 #include "cfa/CFA.h"

@@ -1,4 +1,5 @@
 //===- Streams.h - Ruling out uses of closed streams ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Using a closed stream is a use after free. Detecting it requires a check in
 // every stdio model, which is expensive. Most programs keep each stream in one

@@ -1,4 +1,5 @@
 //===- StrengthReduction.cpp - Products in loop conditions ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/StrengthReduction.h"
 #include "support/Types.h"

@@ -1,4 +1,5 @@
 //===- StrengthReduction.h - Products in loop conditions --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A SAT solver cannot show that `(a + 1) * b` equals `a * b + b`. If a loop
 // changes the factors of a product in its condition only by `++` and `--`, a

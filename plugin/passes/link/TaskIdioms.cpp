@@ -1,4 +1,5 @@
 //===- TaskIdioms.cpp - Idioms of verification tasks ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/TaskIdioms.h"
 #include "output/ProgramFacts.h"

@@ -1,4 +1,5 @@
 //===- TaskIdioms.h - Idioms of verification tasks --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Programs that were generated for verifiers are preprocessed, follow GCC's
 // dialect, and have never been linked. These functions let every engine read

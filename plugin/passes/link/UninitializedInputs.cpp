@@ -1,4 +1,5 @@
 //===- UninitializedInputs.cpp - Uninitialized variables as inputs --------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/UninitializedInputs.h"
 #include "passes/link/Added.h"

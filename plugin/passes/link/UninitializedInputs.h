@@ -1,4 +1,5 @@
 //===- UninitializedInputs.h - Uninitialized variables as inputs -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Verifiers give an uninitialized variable an arbitrary value, whereas a native
 // execution reads whatever was on the stack. To make counterexamples

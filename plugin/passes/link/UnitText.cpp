@@ -1,4 +1,5 @@
 //===- UnitText.cpp - Relocatable source of a translation unit ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/UnitText.h"
 #include "output/ProgramFacts.h"

@@ -1,4 +1,5 @@
 //===- UnitText.h - Relocatable source of a translation unit ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // This is the first step of linking; Link.h is the second. A UnitText is the
 // source-level analogue of an object file. Its private names (static functions

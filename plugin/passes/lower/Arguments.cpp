@@ -1,4 +1,5 @@
 //===- Arguments.cpp - Surplus and missing call arguments -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A function defined as `int f() { ... }` may be called with arguments, which
 // compilers accept and verifiers reject. The surplus arguments are removed, and

@@ -1,4 +1,5 @@
 //===- BackwardJumps.cpp - Sorting statements by control flow -------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // CBMC merges paths only at forward jumps, and unwinds every backward jump as a
 // loop of its own. Generated code often jumps back merely to share statements,

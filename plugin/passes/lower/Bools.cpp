@@ -1,4 +1,5 @@
 //===- Bools.cpp - Replacing _Bool ----------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `_Bool` becomes `unsigned char`, and each explicit or implicit conversion to
 // it becomes `!= 0`. An external function could then return any byte, so its

@@ -1,4 +1,5 @@
 //===- CBMCFeatures.cpp - Which workarounds a program needs ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/lower/CBMCFeatures.h"
 #include "support/Library.h"

@@ -1,4 +1,5 @@
 //===- CBMCFeatures.h - Which workarounds a program needs -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_PASSES_LOWER_CBMCFEATURES_H
 #define TRANSVER_PASSES_LOWER_CBMCFEATURES_H

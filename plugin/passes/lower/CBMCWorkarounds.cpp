@@ -1,4 +1,5 @@
 //===- CBMCWorkarounds.cpp - Constructs that CBMC misinterprets -----------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A front end that silently misinterprets C produces wrong proofs. Compiler
 // test suites revealed these cases in CBMC 6.6, which are rewritten:

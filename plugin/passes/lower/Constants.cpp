@@ -1,4 +1,5 @@
 //===- Constants.cpp - Literals with the values that Clang gives them -----===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A verifier is trusted only with plain literals. Any other is printed from its
 // value in the AST, in a form that leaves nothing to interpret.

@@ -1,4 +1,5 @@
 //===- DeadHelpers.cpp - Removing unused generated helpers ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Removes the helper functions that are unreferenced after inlining, with all
 // their declarations.

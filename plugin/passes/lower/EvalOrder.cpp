@@ -1,4 +1,5 @@
 //===- EvalOrder.cpp - Enforcing Clang's evaluation order -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An operand that a later operand may modify
 // (analysis/effects/EvalOrderHazards.h) is wrapped so that it is evaluated in

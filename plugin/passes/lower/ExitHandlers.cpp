@@ -1,4 +1,5 @@
 //===- ExitHandlers.cpp - Calling exit handlers explicitly ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // For verifiers that do not model `atexit`, the program is rewritten to run its
 // exit handlers itself. `atexit` and its variants store the handler in a table,

@@ -1,4 +1,5 @@
 //===- Extensions.cpp - Removing extensions without semantics -------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Removes GNU C and C11 constructs that do not affect behavior:
 // `__extension__`, optimization and warning attributes, static assertions, the

@@ -1,4 +1,5 @@
 //===- Initializers.cpp - Explicit conversions in initializers ------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // CPAchecker 4.2 rejects some implicit conversions in initializers that it
 // accepts in assignments:

@@ -1,4 +1,5 @@
 //===- InputDomains.cpp - Finite domains for inputs -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Finds inputs for which a few values represent all others, so that testing can
 // be exhaustive (equivalence partitioning).

@@ -1,4 +1,5 @@
 //===- Layouts.cpp - Making struct layouts explicit -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // On 32-bit x86, `long long` and `double` members are aligned to 4 bytes. For a
 // verifier that assumes natural alignment, affected structs are wrapped in

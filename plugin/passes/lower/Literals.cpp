@@ -1,4 +1,5 @@
 //===- Literals.cpp - Compound literals and hand-written offsetof ---------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A compound literal's lifetime ends with its enclosing block. Every selection
 // and iteration statement is a block, and so is each of its substatements (C11

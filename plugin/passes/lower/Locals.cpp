@@ -1,4 +1,5 @@
 //===- Locals.cpp - Syntactic facts about local variables -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/lower/Locals.h"
 #include "analysis/value/IntervalTransfer.h"

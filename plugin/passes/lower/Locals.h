@@ -1,4 +1,5 @@
 //===- Locals.h - Syntactic facts about local variables ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_PASSES_LOWER_LOCALS_H
 #define TRANSVER_PASSES_LOWER_LOCALS_H

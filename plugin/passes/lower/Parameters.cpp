@@ -1,4 +1,5 @@
 //===- Parameters.cpp - Copying address-taken parameters ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // CBMC does not end the lifetime of parameters, so it accepts uses of the
 // result of `int *f(int x) { return &x; }`. It handles local variables

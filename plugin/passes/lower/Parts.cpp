@@ -1,4 +1,5 @@
 //===- Parts.cpp - Splitting expressions into statements ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/lower/Parts.h"
 #include "cfa/EvaluationOrder.h"

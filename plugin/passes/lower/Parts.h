@@ -1,4 +1,5 @@
 //===- Parts.h - Splitting expressions into statements ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Splits an expression such as `x = (t = f(), check(t), t + 1)` into *parts*:
 //

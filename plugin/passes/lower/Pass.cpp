@@ -1,4 +1,5 @@
 //===- Pass.cpp - Support for the lowering passes -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/lower/Pass.h"
 #include "clang/AST/Expr.h"

@@ -1,4 +1,5 @@
 //===- Pass.h - The lowering passes -----------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each pass replaces one construct that some verifier's front end does not
 // support. The woven unit is parsed, a pass edits its tokens based on the AST,

@@ -1,4 +1,5 @@
 //===- Primitives.cpp - Verifier-specific primitives ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Woven code calls the undefined functions `reach_error()`,
 // `__VERIFIER_assume(c)` and `__VERIFIER_nondet_T()`. For a verifier that does

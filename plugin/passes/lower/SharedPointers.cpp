@@ -1,4 +1,5 @@
 //===- SharedPointers.cpp - Numbering the values of pointers --------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // CBMC does not support pointers that change while there are threads. If a global
 // pointer is only assigned constant addresses, a number can take its place:

@@ -1,4 +1,5 @@
 //===- SplitStatements.cpp - Splitting statements -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Rewrites each statement whose expression E splits into the statements BEFORE
 // and the value V (Parts.h):

@@ -1,4 +1,5 @@
 //===- StructCopies.cpp - Expanding struct assignments --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A struct assignment `a = b` becomes assignments of the members, recursively.
 // Short arrays are copied by element. Long arrays and unions, whose active

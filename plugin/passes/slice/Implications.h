@@ -1,4 +1,5 @@
 //===- Implications.h - Propositional Horn clauses with distances -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A dependence graph whose edges may have two sources, such as "the argument is
 // needed if the call is kept and the parameter is needed". The least model is

@@ -1,4 +1,5 @@
 //===- Program.cpp - What the slicer knows about a program ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/slice/Program.h"
 #include "analysis/effects/AddressDependence.h"

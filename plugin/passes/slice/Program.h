@@ -1,4 +1,5 @@
 //===- Program.h - What the slicer knows about a program --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Collects the code that main can reach, resolves and classifies its calls, and
 // finds the variables that can be accessed only by name.

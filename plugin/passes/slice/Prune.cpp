@@ -1,4 +1,5 @@
 //===- Prune.cpp - Removing unused declarations ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/slice/Prune.h"
 #include "support/ast/Attributes.h"

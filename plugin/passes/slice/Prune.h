@@ -1,4 +1,5 @@
 //===- Prune.h - Removing unused declarations -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Splits the unit's tokens into top-level declarations, and keeps those that the
 // roots refer to, transitively. Functions and variables are resolved through the

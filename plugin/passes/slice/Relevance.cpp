@@ -1,4 +1,5 @@
 //===- Relevance.cpp - The statements that the checks depend on -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/slice/Relevance.h"
 #include "analysis/effects/PointsTo.h"

@@ -1,4 +1,5 @@
 //===- Relevance.h - The statements that the checks depend on ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Computes a backward slice (Weiser, 1981) from the calls of reach_error(), as the
 // least solution of rules such as these:

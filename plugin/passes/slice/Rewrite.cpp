@@ -1,4 +1,5 @@
 //===- Rewrite.cpp - Printing a slice -------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/slice/Rewrite.h"
 #include "support/Compat.h"

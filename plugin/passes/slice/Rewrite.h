@@ -1,4 +1,5 @@
 //===- Rewrite.h - Printing a slice -----------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The slice is the program with parts deleted, so it keeps its names, structure
 // and line numbers. An irrelevant argument, initializer or return value becomes

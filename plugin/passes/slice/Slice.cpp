@@ -1,4 +1,5 @@
 //===- Slice.cpp - The slicing pass ---------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The pass runs twice: it removes statements (Relevance.h), and then, on the
 // result, the declarations that have become unused (Prune.h). A program that

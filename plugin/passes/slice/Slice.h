@@ -1,4 +1,5 @@
 //===- Slice.h - The slicing pass -------------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_PASSES_SLICE_SLICE_H
 #define TRANSVER_PASSES_SLICE_SLICE_H

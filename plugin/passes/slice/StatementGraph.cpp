@@ -1,4 +1,5 @@
 //===- StatementGraph.cpp - Control dependence between statements ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/slice/StatementGraph.h"
 #include "support/ast/Children.h"

@@ -1,4 +1,5 @@
 //===- StatementGraph.h - Control dependence between statements -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The augmented control-flow graph of Ball and Horwitz ("Slicing programs with
 // arbitrary control-flow", 1993). Besides its real successors, each jump, endless

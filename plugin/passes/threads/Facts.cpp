@@ -1,4 +1,5 @@
 //===- Facts.cpp - The calls and memory accesses of each function ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/lower/Locals.h"
 #include "passes/threads/Plan.h"

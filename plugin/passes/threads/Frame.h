@@ -1,4 +1,5 @@
 //===- Frame.h - The state of a resumable function --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The parts of Resumable.cpp that do not depend on the kinds of expressions and
 // statements: the generated body with its context switches, and the per-thread

@@ -1,4 +1,5 @@
 //===- Plan.cpp - Where context switches are needed -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/threads/Plan.h"
 #include "analysis/races/Races.h"

@@ -1,4 +1,5 @@
 //===- Plan.h - Where context switches are needed ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A context switch is needed only after an operation that another thread can
 // observe; each one that is omitted makes verification cheaper. The plan

@@ -1,4 +1,5 @@
 //===- Resumable.cpp - Turning a function into a coroutine ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/threads/Resumable.h"
 #include "cfa/EvaluationOrder.h"

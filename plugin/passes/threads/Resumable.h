@@ -1,4 +1,5 @@
 //===- Resumable.h - Turning a function into a coroutine --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The variables of a resumable function become static, with one copy per
 // thread, and each operation that other threads can observe becomes a separate

@@ -1,4 +1,5 @@
 //===- Sequentialize.cpp - Lazy sequentialization of threads --------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Produces a sequential program whose executions are the interleavings of a
 // multithreaded one under sequential consistency (Inverso et al., "Bounded

@@ -1,4 +1,5 @@
 //===- Sequentialize.h - Sequentialization of threads -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_PASSES_THREADS_SEQUENTIALIZE_H
 #define TRANSVER_PASSES_THREADS_SEQUENTIALIZE_H

@@ -1,4 +1,5 @@
 //===- BindNames.cpp - The program's names in automata --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/bind/BindNames.h"
 #include "automaton/Check.h"

@@ -1,4 +1,5 @@
 //===- BindNames.h - The program's names in automata ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each piece of C in an automaton that mentions a macro, enumerator or typedef
 // name is printed, preprocessed and parsed again. Outside of patterns,

@@ -1,4 +1,5 @@
 //===- ExpandMacros.cpp - Preprocessing fragments of C --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each fragment becomes the argument of a pragma, so that the parser never sees
 // it and an unbalanced macro call cannot extend into the next fragment.

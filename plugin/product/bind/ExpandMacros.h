@@ -1,4 +1,5 @@
 //===- ExpandMacros.h - Preprocessing fragments of C ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_PRODUCT_BIND_EXPANDMACROS_H
 #define TRANSVER_PRODUCT_BIND_EXPANDMACROS_H

@@ -1,4 +1,5 @@
 //===- ProgramNames.cpp - The names that a program defines ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/bind/ProgramNames.h"
 #include "clang/AST/ASTContext.h"

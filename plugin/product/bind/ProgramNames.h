@@ -1,4 +1,5 @@
 //===- ProgramNames.h - The names that a program defines --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Linking and reducing yield preprocessed text, which has no macros and may
 // lack unused declarations. The definitions that automata may refer to are

@@ -1,4 +1,5 @@
 //===- CPAcheckerCFA.cpp - Model of CPAchecker's CFA ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/condition/CPAcheckerCFA.h"
 #include "cfa/EvaluationOrder.h"

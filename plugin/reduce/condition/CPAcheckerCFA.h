@@ -1,4 +1,5 @@
 //===- CPAcheckerCFA.h - Model of CPAchecker's CFA --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // CPAchecker builds a different CFA than we do, and its conditions identify
 // edges by their source text. That text often differs from the text of the

@@ -1,4 +1,5 @@
 //===- CPAcheckerConstants.cpp - CPAchecker's constant folding ------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // CPAchecker creates no branch for a condition that it can fold. It folds
 // literals, enumerators, sizeof, const variables with foldable initializers,

@@ -1,4 +1,5 @@
 //===- CPAcheckerSteps.cpp - Steps for contracted conditions --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/CallTargets.h"
 #include "reduce/condition/Steps.h"

@@ -1,4 +1,5 @@
 //===- Condition.cpp - Condition automata ---------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/condition/Condition.h"
 #include "automaton/CParser.h"

@@ -1,4 +1,5 @@
 //===- Condition.h - Condition automata -------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A condition describes the paths that an earlier verifier has already verified
 // (Beyer, Jakobs, Lemberger and Wehrheim, "Reducer-Based Construction of

@@ -1,4 +1,5 @@
 //===- Contraction.cpp - Contraction of CPAchecker's conditions -----------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The edges between two branches do not distinguish paths. Contraction bypasses
 // them and leaves only the states that list branch outcomes. The labels of the

@@ -1,4 +1,5 @@
 //===- Steps.cpp - The program steps that a condition reads ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/condition/Steps.h"
 #include "automaton/Lexer.h"

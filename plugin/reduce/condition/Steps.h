@@ -1,4 +1,5 @@
 //===- Steps.h - The program steps that a condition reads -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A CFA has an edge for each operation, but a condition observes only some of
 // them, the *steps*: declarations, assignments, calls, returns, and outcomes of

@@ -1,4 +1,5 @@
 //===- Witness.cpp - Violation witnesses as conditions --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A violation witness (SV-COMP format 2.0) is a sequence of segments, each with
 // waypoints to avoid and one to follow. The corresponding condition covers the

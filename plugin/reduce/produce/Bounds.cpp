@@ -1,4 +1,5 @@
 //===- Bounds.cpp - Mapping unwinding bounds to edges ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/produce/Bounds.h"
 #include "product/CallTargets.h"

@@ -1,4 +1,5 @@
 //===- Bounds.h - Mapping unwinding bounds to edges -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A bounded model checker names the loops and recursive functions that it did
 // not unwind completely, in terms of its own front end. This file maps them to

@@ -1,4 +1,5 @@
 //===- Outline.cpp - Differences between program versions -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/produce/Outline.h"
 #include "reduce/condition/Steps.h"

@@ -1,4 +1,5 @@
 //===- Outline.h - Differences between program versions ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Implements the analysis for difference verification (Beyer, Jakobs and
 // Lemberger, SEFM 2020): if an earlier version is correct, the executions that

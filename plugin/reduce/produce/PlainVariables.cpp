@@ -1,4 +1,5 @@
 //===- PlainVariables.cpp - Variables that cannot be aliased --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/produce/PlainVariables.h"
 #include "product/CallTargets.h"

@@ -1,4 +1,5 @@
 //===- PlainVariables.h - Variables that cannot be aliased ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A value analysis without a memory model is sound only for arithmetic
 // variables whose address is never taken. For example, CPAchecker's keeps `a[1]

@@ -1,4 +1,5 @@
 //===- Produce.cpp - Generating conditions from results -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/produce/Produce.h"
 #include "analysis/value/IntervalAnalysis.h"

@@ -1,4 +1,5 @@
 //===- Produce.h - Generating conditions from results -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Generates a condition automaton from the goals that a verifier has proved or
 // a test suite has executed (Findings.h). A goal that is not done is *open*.

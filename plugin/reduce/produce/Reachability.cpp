@@ -1,4 +1,5 @@
 //===- Reachability.cpp - Backward reachability of open edges -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/produce/Reachability.h"
 #include "product/CallTargets.h"

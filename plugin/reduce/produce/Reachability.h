@@ -1,4 +1,5 @@
 //===- Reachability.h - Backward reachability of open edges -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Given a set of *open* edges, computes for each location whether an execution
 // from there may reach one. Calls are summarized, so control returns to the

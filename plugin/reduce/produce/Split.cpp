@@ -1,4 +1,5 @@
 //===- Split.cpp - Splitting a program into parts -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/produce/Split.h"
 #include "product/CallTargets.h"

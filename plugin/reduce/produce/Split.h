@@ -1,4 +1,5 @@
 //===- Split.h - Splitting a program into parts -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Distributes the executions of a program over N parts by their first
 // *choices*. An execution starts with the range of all parts. Each outcome of a

@@ -1,4 +1,5 @@
 //===- ConditionRun.cpp - Running a condition over program steps ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/residual/Residual.h"
 #include "llvm/ADT/Sequence.h"

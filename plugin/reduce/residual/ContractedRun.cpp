@@ -1,4 +1,5 @@
 //===- ContractedRun.cpp - Running a contracted condition -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A contracted condition lists only branches. The program stays synchronized
 // with it as long as each branch of the program is the one that the current

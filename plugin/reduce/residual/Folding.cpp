@@ -1,4 +1,5 @@
 //===- Folding.cpp - Merging the states of the product --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/residual/Residual.h"
 #include "llvm/ADT/STLExtras.h"

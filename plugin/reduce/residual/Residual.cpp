@@ -1,4 +1,5 @@
 //===- Residual.cpp - Product of a program and a condition ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/residual/Residual.h"
 #include "support/Library.h"

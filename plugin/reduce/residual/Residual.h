@@ -1,4 +1,5 @@
 //===- Residual.h - Product of a program and a condition --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Computes the uncovered part of the product of a program and a condition
 // (Reducers, Algorithm 1; see condition/Condition.h). The condition is

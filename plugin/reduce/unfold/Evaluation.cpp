@@ -1,4 +1,5 @@
 //===- Evaluation.cpp - One full expression in one state ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/unfold/Evaluation.h"
 #include "llvm/ADT/STLExtras.h"

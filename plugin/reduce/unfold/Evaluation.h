@@ -1,4 +1,5 @@
 //===- Evaluation.h - One full expression in one state ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Computes how the product's state evolves while a full expression or simple
 // statement is evaluated from a given state: the states at its end, the cuts

@@ -1,4 +1,5 @@
 //===- Layout.cpp - Control points and regions of a function --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/unfold/Layout.h"
 #include "llvm/ADT/STLExtras.h"

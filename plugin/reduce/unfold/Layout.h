@@ -1,4 +1,5 @@
 //===- Layout.h - Control points and regions of a function ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Computes the syntactic successor of each statement, the targets of `break`
 // and `continue`, and the *region* of each control point. A region is a

@@ -1,4 +1,5 @@
 //===- ResidualCode.cpp - Syntax tree of a specialized function -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/unfold/ResidualCode.h"
 #include "llvm/ADT/STLExtras.h"

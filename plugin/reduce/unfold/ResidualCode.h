@@ -1,4 +1,5 @@
 //===- ResidualCode.h - Syntax tree of a specialized function ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Represents the body of a specialized function as edited statements of the
 // program and jumps between them. Printing omits jumps to the next statement

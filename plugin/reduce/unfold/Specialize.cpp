@@ -1,4 +1,5 @@
 //===- Specialize.cpp - Emitting the product as functions -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Calls are not inlined. A function is specialized if it contains a cut, or if
 // a later cut depends on the path through it. It is emitted once for each entry

@@ -1,4 +1,5 @@
 //===- StatementText.cpp - Source text of specialized statements ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/unfold/StatementText.h"
 #include "cfa/EvaluationOrder.h"

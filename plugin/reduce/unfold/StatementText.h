@@ -1,4 +1,5 @@
 //===- StatementText.h - Source text of specialized statements --*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Produces the text of a statement or condition for one entry state. It
 // consists of the original tokens, with calls redirected to specialized

@@ -1,4 +1,5 @@
 //===- Unfold.cpp - Unfolding one function for one entry state ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/unfold/Unfold.h"
 #include "reduce/unfold/Unfolder.h"

@@ -1,4 +1,5 @@
 //===- Unfold.h - Unfolding one function for one entry state ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Emits the body of a specialized function. Each control point is emitted once
 // for each state that reaches it, using the source's statements and jumps

@@ -1,4 +1,5 @@
 //===- UnfoldLoops.cpp - Unfolding loops and switches ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/unfold/Unfolder.h"
 #include "llvm/ADT/STLExtras.h"

@@ -1,4 +1,5 @@
 //===- UnfoldStatements.cpp - Unfolding statements ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/unfold/Unfolder.h"
 #include "llvm/ADT/STLExtras.h"

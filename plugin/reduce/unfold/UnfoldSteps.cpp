@@ -1,4 +1,5 @@
 //===- UnfoldSteps.cpp - Unfolding simple statements and jumps ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/unfold/Unfolder.h"
 #include "support/Types.h"

@@ -1,4 +1,5 @@
 //===- Unfolder.h - Implementation of function unfolding --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Unfolder traverses pairs of a control point and a state, and emits the
 // statements that it encounters. Each pair is emitted once per copy of its

@@ -1,4 +1,5 @@
 //===- Code.cpp - Trees of generated C code -------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/code/Nodes.h"
 #include "llvm/ADT/STLExtras.h"

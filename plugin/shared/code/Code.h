@@ -1,4 +1,5 @@
 //===- Code.h - Trees of generated C code -----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Generated C is kept as a tree until it is printed. Leaves are names, numbers
 // and token ranges of the program. Code that no pass needs to inspect is

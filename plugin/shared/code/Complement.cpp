@@ -1,4 +1,5 @@
 //===- Complement.cpp - The opposite of a condition -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/code/Complement.h"
 #include "shared/code/Literals.h"

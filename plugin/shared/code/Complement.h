@@ -1,4 +1,5 @@
 //===- Complement.h - The opposite of a condition ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Pushes a negation inward by De Morgan's laws, which keep the order of
 // evaluation: `!saved || (a != b)` becomes `saved && a == b`.

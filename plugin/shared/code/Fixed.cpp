@@ -1,4 +1,5 @@
 //===- Fixed.cpp - Embedded fragments of C --------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/code/Fixed.h"
 #include "llvm/ADT/STLExtras.h"

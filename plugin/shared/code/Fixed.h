@@ -1,4 +1,5 @@
 //===- Fixed.h - Embedded fragments of C ------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Helper functions and runtime code are written in .c files that compile on
 // their own (test/code/fixed.test) and are embedded by the build:

@@ -1,4 +1,5 @@
 //===- Literals.h - Skipping the literals in printed C ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SHARED_CODE_LITERALS_H
 #define TRANSVER_SHARED_CODE_LITERALS_H

@@ -1,4 +1,5 @@
 //===- Nodes.h - Private access to the nodes of Code ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SHARED_CODE_NODES_H
 #define TRANSVER_SHARED_CODE_NODES_H

@@ -1,4 +1,5 @@
 //===- Print.cpp - Prints a tree as C -------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Prints control flow either as statements or with `?:` and `,`, and omits
 // redundant parentheses.

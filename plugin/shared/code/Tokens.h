@@ -1,4 +1,5 @@
 //===- Tokens.h - Token indices and token boundaries ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SHARED_CODE_TOKENS_H
 #define TRANSVER_SHARED_CODE_TOKENS_H

@@ -1,4 +1,5 @@
 //===- Fill.cpp - Turns a sketch into an inductive proof ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/sketch/Fill.h"
 #include "llvm/ADT/BitVector.h"

@@ -1,4 +1,5 @@
 //===- Fill.h - Turns a sketch into an inductive proof ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A bounded verifier proves nothing about an unbounded loop. The holes of a
 // sketch are therefore filled so that one iteration from an arbitrary state

@@ -1,4 +1,5 @@
 //===- Formula.cpp - Formulas over the terms of a cut point ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/sketch/Formula.h"
 #include "llvm/Support/ErrorHandling.h"

@@ -1,4 +1,5 @@
 //===- Formula.h - Formulas over the terms of a cut point -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Invariants and ranking functions are built from integer constants, C's
 // operators on unbounded integers, and the values of terms (Sketch.h), both now

@@ -1,4 +1,5 @@
 //===- Sketch.cpp - A program with holes for a proof ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/sketch/Sketch.h"
 #include "llvm/ADT/StringExtras.h"

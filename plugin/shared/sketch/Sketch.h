@@ -1,4 +1,5 @@
 //===- Sketch.h - A program with holes for a proof --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The sketch is the interface between the plugin, which knows what a loop may
 // modify and which expressions are valid at its head, and the driver, which

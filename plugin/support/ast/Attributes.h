@@ -1,4 +1,5 @@
 //===- Attributes.h - Aliases and implicit calls ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Attributes that make a name refer to something else, or add a call that no
 // expression shows. Clang does not copy `alias` to other declarations of the

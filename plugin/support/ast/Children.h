@@ -1,4 +1,5 @@
 //===- Children.h - Fast iteration over AST children ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Stmt::children() costs a call and a heavyweight iterator per node. Nearly all
 // nodes of a C program belong to a few classes with one or two children, which

@@ -1,4 +1,5 @@
 //===- HostedScope.h - main in freestanding programs ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SUPPORT_AST_HOSTEDSCOPE_H
 #define TRANSVER_SUPPORT_AST_HOSTEDSCOPE_H

@@ -1,4 +1,5 @@
 //===- LValue.cpp - The decoder of lvalues --------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/ast/LValue.h"
 #include "support/Types.h"

@@ -1,4 +1,5 @@
 //===- LValue.h - The decoder of lvalues ------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An lvalue is a root followed by selections. In `p->next->items[i].key`,
 //

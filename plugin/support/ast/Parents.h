@@ -1,4 +1,5 @@
 //===- Parents.h - The parent of each node ----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SUPPORT_AST_PARENTS_H
 #define TRANSVER_SUPPORT_AST_PARENTS_H

@@ -1,4 +1,5 @@
 //===- Temporaries.cpp - Removes materialized temporaries -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/ast/Temporaries.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- Temporaries.h - Removes materialized temporaries ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // In `make().x` the struct has no address, so the member is an rvalue. Newer
 // versions of Clang instead materialize a temporary and load its member, which

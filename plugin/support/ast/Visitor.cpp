@@ -1,4 +1,5 @@
 //===- Visitor.cpp - An AST visitor that compiles quickly -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Nearly all nodes of a C program belong to a few classes that contain only
 // their children (no written types, no second form of an initializer). These

@@ -1,4 +1,5 @@
 //===- Visitor.h - An AST visitor that compiles quickly ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A replacement for clang::RecursiveASTVisitor with virtual Visit… methods. It
 // visits the same nodes in the same order. The traversal is compiled once, in

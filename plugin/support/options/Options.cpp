@@ -1,4 +1,5 @@
 //===- Options.cpp - Options of the plugin --------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/options/Options.h"
 #include "automaton/DiagnosticSink.h"

@@ -1,4 +1,5 @@
 //===- Options.h - Options of the plugin ------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The plugin takes arguments of the form `property=NAME` (or just NAME),
 // `output=FILE`, `emit=text|object` and so on. They are defined and documented

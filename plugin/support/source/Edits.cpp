@@ -1,4 +1,5 @@
 //===- Edits.cpp - Edits of a token sequence ------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/source/Edits.h"
 #include <cassert>

@@ -1,4 +1,5 @@
 //===- Edits.h - Edits of a token sequence ----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An edit replaces a token range by code that may itself contain token ranges,
 // which are printed with their own edits applied. One operation thus covers

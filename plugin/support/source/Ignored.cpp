@@ -1,4 +1,5 @@
 //===- Ignored.cpp - Suppressions -----------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/source/Ignored.h"
 #include "support/Compat.h"

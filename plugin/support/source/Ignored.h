@@ -1,4 +1,5 @@
 //===- Ignored.h - Suppressions ---------------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Some code violates a property on purpose, such as a hash function that wraps
 // around. A comment suppresses the check:

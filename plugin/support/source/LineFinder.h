@@ -1,4 +1,5 @@
 //===- LineFinder.h - Fast line and column lookup ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SUPPORT_SOURCE_LINEFINDER_H
 #define TRANSVER_SUPPORT_SOURCE_LINEFINDER_H

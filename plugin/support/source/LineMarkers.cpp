@@ -1,4 +1,5 @@
 //===- LineMarkers.cpp - Removing redundant line markers ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/source/LineMarkers.h"
 #include "shared/LineMarker.h"

@@ -1,4 +1,5 @@
 //===- LineMarkers.h - Removing redundant line markers ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SUPPORT_SOURCE_LINEMARKERS_H
 #define TRANSVER_SUPPORT_SOURCE_LINEMARKERS_H

@@ -1,4 +1,5 @@
 //===- Printer.cpp - Prints the transformed translation unit --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/source/Printer.h"
 #include "support/Compat.h"

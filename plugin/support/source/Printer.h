@@ -1,4 +1,5 @@
 //===- Printer.h - Prints the transformed translation unit ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Prints the token sequence with its edits. Line markers, as written by -E,
 // keep each original token on its original line, so that diagnostics about the

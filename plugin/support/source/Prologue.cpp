@@ -1,4 +1,5 @@
 //===- Prologue.cpp - Lines for the top of the output ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/source/Prologue.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- Prologue.h - Lines for the top of the output -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_SUPPORT_SOURCE_PROLOGUE_H
 #define TRANSVER_SUPPORT_SOURCE_PROLOGUE_H

@@ -1,4 +1,5 @@
 //===- Ranges.cpp - Token ranges of AST nodes -----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/source/Ranges.h"
 #include "clang/AST/StmtOpenMP.h"

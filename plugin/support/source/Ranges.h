@@ -1,4 +1,5 @@
 //===- Ranges.h - Token ranges of AST nodes ---------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Clang finds the start of `a + b + … + z` by descending to `a`, so querying
 // every subexpression of a long chain takes quadratic time. This class computes

@@ -1,4 +1,5 @@
 //===- StatedPreconditions.cpp - User-written preconditions ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/source/StatedPreconditions.h"
 #include "shared/code/Fixed.h"

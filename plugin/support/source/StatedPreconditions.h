@@ -1,4 +1,5 @@
 //===- StatedPreconditions.h - User-written preconditions -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 //   // transver: requires n > 0
 //   // transver: requires n <= the number of elements at values

@@ -1,4 +1,5 @@
 //===- TokenBuffer.cpp - The expanded tokens of a unit --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/source/TokenBuffer.h"
 #include "support/Compat.h"

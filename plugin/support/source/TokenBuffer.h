@@ -1,4 +1,5 @@
 //===- TokenBuffer.h - The expanded tokens of a unit ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Records every token that the parser receives, after macro expansion, together
 // with the file changes and pragmas that -E would print between them. All

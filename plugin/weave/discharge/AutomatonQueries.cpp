@@ -1,4 +1,5 @@
 //===- AutomatonQueries.cpp - What an automaton can detect ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/AutomatonQueries.h"
 #include "analysis/value/IntervalTransfer.h"

@@ -1,4 +1,5 @@
 //===- AutomatonQueries.h - What an automaton can detect --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Static queries that relate an automaton to the program. They find vacuous
 // properties: a pattern with a misspelled function name matches nothing, so the

@@ -1,4 +1,5 @@
 //===- InferredFacts.cpp - Facts for the audit ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/InferredFacts.h"
 #include "analysis/effects/PointerAlignment.h"

@@ -1,4 +1,5 @@
 //===- InferredFacts.h - Facts for the audit --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A check that an analysis discharges is trusted by every engine. The building
 // blocks of weave/write/blocks/Inferred.cpp therefore expose the analyses'

@@ -1,4 +1,5 @@
 //===- SiteKinds.cpp - Classifying sites ----------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/SiteKinds.h"
 #include "output/Report.h"

@@ -1,4 +1,5 @@
 //===- SiteKinds.h - Classifying sites --------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The product has a site wherever an automaton reacts, but not every site needs
 // instrumentation or can report a violation. These predicates classify sites

@@ -1,4 +1,5 @@
 //===- StaticProof.cpp - Proving assertions statically --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/StaticProof.h"
 #include "analysis/effects/PointerAlignment.h"

@@ -1,4 +1,5 @@
 //===- StaticProof.h - Proving assertions statically ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An assertion that provably holds is not woven, as for `1 << 3`, `x / 2`, or
 // `a[2]` with an array of ten elements. The automaton's condition is evaluated

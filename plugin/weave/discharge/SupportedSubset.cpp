@@ -1,4 +1,5 @@
 //===- SupportedSubset.cpp - The C that proofs are made for ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/SupportedSubset.h"
 #include "analysis/value/Memory.h"

@@ -1,4 +1,5 @@
 //===- SupportedSubset.h - The C that proofs are made for -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Clang accepts hundreds of extensions, and each new version adds some. An
 // analysis that has no case for one tends to ignore it, which gives a wrong

@@ -1,4 +1,5 @@
 //===- Suppressions.cpp - Checks suppressed by the user -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/Suppressions.h"
 #include "weave/discharge/SiteKinds.h"

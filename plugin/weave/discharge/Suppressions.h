@@ -1,4 +1,5 @@
 //===- Suppressions.h - Checks suppressed by the user -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A check can be suppressed by a `no_sanitize` attribute or by a rule
 // (support/source/Ignored.h). Only sites that merely check are dropped; all

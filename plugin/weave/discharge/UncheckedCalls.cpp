@@ -1,4 +1,5 @@
 //===- UncheckedCalls.cpp - Calls whose faults go unnoticed ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/UncheckedCalls.h"
 #include "analysis/value/BufferBounds.h"

@@ -1,4 +1,5 @@
 //===- UncheckedCalls.h - Calls whose faults go unnoticed -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A call can fail in ways that no assertion observes: printf() reads an argument
 // that is not there, a function returns without a value, read() waits for a pipe

@@ -1,4 +1,5 @@
 //===- Unobserved.cpp - Constructs without CFA edges ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/Unobserved.h"
 #include "product/Match.h"

@@ -1,4 +1,5 @@
 //===- Unobserved.h - Constructs without CFA edges --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Automata observe a program through its CFA edges. Two constructs have none:
 // the body of a block literal (`^{ ... }`), and the implicit call made by

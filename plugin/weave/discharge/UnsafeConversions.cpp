@@ -1,4 +1,5 @@
 //===- UnsafeConversions.cpp - Conversions that break types ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/UnsafeConversions.h"
 #include "output/ProgramFacts.h"

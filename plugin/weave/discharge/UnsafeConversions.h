@@ -1,4 +1,5 @@
 //===- UnsafeConversions.h - Conversions that break types -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A call through an incompatible function type, and a read of a _Bool that is
 // neither 0 nor 1, are undefined. No engine models either, but both need a

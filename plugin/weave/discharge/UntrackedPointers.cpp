@@ -1,4 +1,5 @@
 //===- UntrackedPointers.cpp - Pointers outside heap blocks ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/UntrackedPointers.h"
 #include "support/Library.h"

@@ -1,4 +1,5 @@
 //===- UntrackedPointers.h - Pointers outside heap blocks -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Tracking one heap block (weave/ghost/Blocks.h) checks only accesses through
 // pointers into that block. This covers all accesses if every dereferenced

@@ -1,4 +1,5 @@
 //===- Arrays.cpp - Bounds of arrays accessed via pointers ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Arrays.h"
 #include "shared/code/Fixed.h"

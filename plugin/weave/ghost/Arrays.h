@@ -1,4 +1,5 @@
 //===- Arrays.h - Bounds of arrays accessed via pointers --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A verifier without a notion of objects cannot check whether `p[i]` stays
 // inside the array that `p` points to. If a block set models the program's

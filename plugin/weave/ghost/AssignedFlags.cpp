@@ -1,4 +1,5 @@
 //===- AssignedFlags.cpp - Initialization flags for ASSIGNED --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/AssignedFlags.h"
 #include "support/Types.h"

@@ -1,4 +1,5 @@
 //===- AssignedFlags.h - Initialization flags for ASSIGNED ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `ASSIGNED($1)` tests whether a variable is initialized. Usually
 // analysis/init/ScalarInit.h decides this statically. Otherwise the variable

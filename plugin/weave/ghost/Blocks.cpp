@@ -1,4 +1,5 @@
 //===- Blocks.cpp - Ghost sets of memory blocks ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Blocks.h"
 #include "automaton/Monitors.h"

@@ -1,4 +1,5 @@
 //===- Blocks.h - Ghost sets of memory blocks -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Implements an automaton's `BLOCKS` declarations. A verifier cannot handle an
 // unbounded set, so the representation depends on the queries that are used.

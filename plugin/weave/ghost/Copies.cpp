@@ -1,4 +1,5 @@
 //===- Copies.cpp - Shadow copies of state variables ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Copies.h"
 #include "product/LoopOutcome.h"

@@ -1,4 +1,5 @@
 //===- Copies.h - Shadow copies of state variables --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each variable in the state of a loop or recursive function gets a shadow
 // copy, a statement that saves it, and a condition that compares it with the

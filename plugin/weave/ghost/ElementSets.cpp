@@ -1,4 +1,5 @@
 //===- ElementSets.cpp - Set variables of automata ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/ElementSets.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- ElementSets.h - Set variables of automata ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Implements declarations such as `LOCAL set<string> held;` as an array with
 // one flag for each element that the instrumentation mentions. The array size

@@ -1,4 +1,5 @@
 //===- Equality.cpp - Comparing a value with its shadow copy --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Equality.h"
 

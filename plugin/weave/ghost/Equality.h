@@ -1,4 +1,5 @@
 //===- Equality.h - Comparing a value with its shadow copy ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_WEAVE_GHOST_EQUALITY_H
 #define TRANSVER_WEAVE_GHOST_EQUALITY_H

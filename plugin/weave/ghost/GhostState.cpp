@@ -1,4 +1,5 @@
 //===- GhostState.cpp - Maintaining ghost state ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/GhostState.h"
 #include "automaton/Monitors.h"

@@ -1,4 +1,5 @@
 //===- GhostState.h - Maintaining ghost state -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Some building blocks depend on the history of an execution: whether the state
 // has repeated, a block has leaked, or a variable is initialized. The

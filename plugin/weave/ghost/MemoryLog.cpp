@@ -1,4 +1,5 @@
 //===- MemoryLog.cpp - Undo log for the recorded state --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/MemoryLog.h"
 

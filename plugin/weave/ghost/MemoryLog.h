@@ -1,4 +1,5 @@
 //===- MemoryLog.h - Undo log for the recorded state ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Memory reachable through pointers is part of the recorded state, but it
 // cannot be copied as a whole. Instead, the first write to each cell after a

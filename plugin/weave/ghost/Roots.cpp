@@ -1,4 +1,5 @@
 //===- Roots.cpp - The root set for leak detection ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Roots.h"
 #include "analysis/effects/CallGraph.h"

@@ -1,4 +1,5 @@
 //===- Roots.h - The root set for leak detection ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An allocation is reachable if a root variable, or another reachable
 // allocation, points into it. The roots are the file-scope variables, the

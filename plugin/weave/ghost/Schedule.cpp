@@ -1,4 +1,5 @@
 //===- Schedule.cpp - When the native profile saves the state -------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A verifier chooses nondeterministically in which iteration to save the state.
 // An executed program cannot, so it uses Brent's cycle detection (1980): it

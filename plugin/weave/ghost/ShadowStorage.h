@@ -1,4 +1,5 @@
 //===- ShadowStorage.h - Storage for recorded states ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_WEAVE_GHOST_SHADOWSTORAGE_H
 #define TRANSVER_WEAVE_GHOST_SHADOWSTORAGE_H

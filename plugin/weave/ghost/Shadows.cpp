@@ -1,4 +1,5 @@
 //===- Shadows.cpp - State recording for loops and recursion --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Shadows.h"
 #include "weave/unit/Places.h"

@@ -1,4 +1,5 @@
 //===- Shadows.h - State recording for loops and recursion ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Generates the ghosts that weave/shadow/Plan.h selects for detecting a
 // repeated state. A loop's ghosts are declared just before the loop, so each

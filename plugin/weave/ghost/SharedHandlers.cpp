@@ -1,4 +1,5 @@
 //===- SharedHandlers.cpp - Exit handlers of several units ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/SharedHandlers.h"
 #include "shared/code/Fixed.h"

@@ -1,4 +1,5 @@
 //===- SharedHandlers.h - Exit handlers of several units --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A check at the end of the program follows all exit handlers and destructors,
 // but the unit that ends the program does not know those of the others. Making

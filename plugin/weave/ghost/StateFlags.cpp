@@ -1,4 +1,5 @@
 //===- StateFlags.cpp - Flags that qualify a saved state ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/StateFlags.h"
 #include "support/Compat.h"

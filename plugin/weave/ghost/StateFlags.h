@@ -1,4 +1,5 @@
 //===- StateFlags.h - Flags that qualify a saved state ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Equal copies alone do not always mean that a state has repeated. These flags
 // record what else has happened since the state was saved:

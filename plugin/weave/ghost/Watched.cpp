@@ -1,4 +1,5 @@
 //===- Watched.cpp - Memory checks for separate compilation ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Watched.h"
 #include "analysis/effects/CallGraph.h"

@@ -1,4 +1,5 @@
 //===- Watched.h - Memory checks for separate compilation -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A separately compiled unit cannot maintain its own set of allocations,
 // because uninstrumented libraries also allocate and free. If an automaton

@@ -1,4 +1,5 @@
 //===- Accesses.cpp - Checks of accesses, loads and conversions -----------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // These checks wrap a subexpression rather than the whole operation: the
 // pointer or index of an lvalue, the object being loaded, or the value being

@@ -1,4 +1,5 @@
 //===- Branches.cpp - Sites on the branches of conditions and switches ----===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/LoopOutcome.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- Captures.cpp - Saving captured operands ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An action can use the operands that its pattern captured, as in `{$1 =
 // malloc($2)} AFTER -> DO {size = $2;}`. Repeating the operand's tokens in the

@@ -1,4 +1,5 @@
 //===- CheckedOperations.cpp - Instrumenting an operation -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The traversal reaches an operation after its operands have been woven. This
 // file adds the sites before and after the operation, using the first of the

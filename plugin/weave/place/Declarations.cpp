@@ -1,4 +1,5 @@
 //===- Declarations.cpp - Sites in declarations ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Shadows.h"
 #include "weave/place/Walk.h"

@@ -1,4 +1,5 @@
 //===- EntryExit.cpp - Sites at function entry, return and program end ----===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/code/Fixed.h"
 #include "weave/ghost/AssignedFlags.h"

@@ -1,4 +1,5 @@
 //===- Expressions.cpp - Weaving expressions ------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "cfa/EvaluationOrder.h"
 #include "weave/place/Walk.h"

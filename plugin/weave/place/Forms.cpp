@@ -1,4 +1,5 @@
 //===- Forms.cpp - Evaluating operands once for two uses ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/place/Forms.h"
 

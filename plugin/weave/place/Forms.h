@@ -1,4 +1,5 @@
 //===- Forms.h - Evaluating operands once for two uses ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A check and the checked operation both need the operands, which must be
 // evaluated only once. The expression is therefore rewritten to a *form*: a

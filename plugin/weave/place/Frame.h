@@ -1,4 +1,5 @@
 //===- Frame.h - The statement context of an expression ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_WEAVE_PLACE_FRAME_H
 #define TRANSVER_WEAVE_PLACE_FRAME_H

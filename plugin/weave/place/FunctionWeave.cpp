@@ -1,4 +1,5 @@
 //===- FunctionWeave.cpp - Placing the sites of a function ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "product/LoopOutcome.h"
 #include "weave/ghost/Shadows.h"

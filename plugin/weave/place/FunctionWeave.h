@@ -1,4 +1,5 @@
 //===- FunctionWeave.h - Placing the sites of a function --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Traverses a function body in Clang's evaluation order and inserts each site
 // in the first of these forms that preserves the program's behavior:

@@ -1,4 +1,5 @@
 //===- OpenMP.cpp - Weaving OpenMP directives -----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/place/Walk.h"
 #include "llvm/ADT/ScopeExit.h"

@@ -1,4 +1,5 @@
 //===- Statements.cpp - Weaving statements --------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Shadows.h"
 #include "weave/place/Walk.h"

@@ -1,4 +1,5 @@
 //===- Temporaries.cpp - Temporaries in the program's blocks --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/place/Temporaries.h"
 

@@ -1,4 +1,5 @@
 //===- Temporaries.h - Temporaries in the program's blocks ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A temporary is declared just before the statement that needs it. The
 // difficulty is spelling its type there: the type may be unnamed, its name may

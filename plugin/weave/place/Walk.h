@@ -1,4 +1,5 @@
 //===- Walk.h - Traversing a function in evaluation order -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_WEAVE_PLACE_WALK_H
 #define TRANSVER_WEAVE_PLACE_WALK_H

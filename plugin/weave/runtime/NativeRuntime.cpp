@@ -1,4 +1,5 @@
 //===- NativeRuntime.cpp - Runtime of the native profile ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/runtime/NativeRuntime.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- NativeRuntime.h - Runtime of the native profile ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An object file of the native profile defines every runtime function that it
 // calls, so it links without extra libraries. The definitions are weak: several

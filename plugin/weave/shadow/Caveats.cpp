@@ -1,4 +1,5 @@
 //===- Caveats.cpp - What state recording may miss ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/shadow/Plan.h"
 #include "clang/AST/Attr.h"

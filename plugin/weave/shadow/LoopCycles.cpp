@@ -1,4 +1,5 @@
 //===- LoopCycles.cpp - The paths on which a state can repeat -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/shadow/LoopCycles.h"
 #include "product/LoopOutcome.h"

@@ -1,4 +1,5 @@
 //===- LoopCycles.h - The paths on which a state can repeat -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // No state is known to repeat across a barrier, such as a call of an unknown
 // function (analysis/effects/ModRef.h). So only the cycles of a loop that avoid

@@ -1,4 +1,5 @@
 //===- LoopDependences.cpp - Data and control flow in a loop --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/shadow/LoopDependences.h"
 #include "support/Fits.h"

@@ -1,4 +1,5 @@
 //===- LoopDependences.h - Data and control flow in a loop ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Builds a flow-insensitive dependence graph (Ferrante, Ottenstein and Warren,
 // 1987) of a loop with its callees inlined. A node is a value that may or may

@@ -1,4 +1,5 @@
 //===- LoopSlice.cpp - The objects that decide a loop ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/shadow/LoopSlice.h"
 #include "product/Access.h"

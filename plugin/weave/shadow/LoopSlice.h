@@ -1,4 +1,5 @@
 //===- LoopSlice.h - The objects that decide a loop -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The state of a loop is the backward slice of its exits (Weiser, 1981):
 //

@@ -1,4 +1,5 @@
 //===- Notes.cpp - Log updates for writes and calls -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/Types.h"
 #include "weave/shadow/Plan.h"

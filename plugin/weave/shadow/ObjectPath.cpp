@@ -1,4 +1,5 @@
 //===- ObjectPath.cpp - Names for the objects that a loop uses ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/shadow/ObjectPath.h"
 #include "product/Access.h"

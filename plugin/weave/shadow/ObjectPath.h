@@ -1,4 +1,5 @@
 //===- ObjectPath.h - Names for the objects that a loop uses ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An access path names an object by a variable and a sequence of dereferences,
 // members and constant indices, such as `s->in->left`. Paths see through

@@ -1,4 +1,5 @@
 //===- Plan.cpp - The state to record at each loop and recursion ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/shadow/Plan.h"
 #include "analysis/effects/Liveness.h"

@@ -1,4 +1,5 @@
 //===- Plan.h - The state to record at each place ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // State recording (Biere, Artho and Schuppan, 2002; T2R, section 4) detects
 // non-termination by saving a state and checking whether it recurs. An

@@ -1,4 +1,5 @@
 //===- RecursionPlaces.cpp - Where recursion is monitored -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/shadow/RecursionPlaces.h"
 

@@ -1,4 +1,5 @@
 //===- RecursionPlaces.h - Where recursion is monitored ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Infinite recursion runs through a cycle of the call graph, so it suffices to
 // record states at one function per cycle: a feedback vertex set.

@@ -1,4 +1,5 @@
 //===- Gaps.cpp - Where the output may miss a violation -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/Gaps.h"
 #include "weave/unit/UnitWeave.h"

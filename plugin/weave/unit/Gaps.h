@@ -1,4 +1,5 @@
 //===- Gaps.h - Where the output may miss a violation -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The reader of the output has a verifier, but not our report. Whatever weakens
 // the meaning of "safe" is therefore announced twice: in one warning for the

@@ -1,4 +1,5 @@
 //===- Ghosts.cpp - Ghost variables of an automaton -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/Ghosts.h"
 #include "llvm/ADT/STLExtras.h"

@@ -1,4 +1,5 @@
 //===- Ghosts.h - Ghost variables of an automaton ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The variables and the current state of an automaton become ghost variables:
 // the instrumentation reads and writes them, the original program never does.

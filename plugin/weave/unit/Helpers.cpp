@@ -1,4 +1,5 @@
 //===- Helpers.cpp - Generated file-scope definitions ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/Helpers.h"
 

@@ -1,4 +1,5 @@
 //===- Helpers.h - Generated file-scope definitions -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Instrumentation that does not fit into an expression, because it contains
 // statements or uses an operand several times, becomes a static helper

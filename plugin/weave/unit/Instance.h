@@ -1,4 +1,5 @@
 //===- Instance.h - An automaton at one loop or function --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_WEAVE_UNIT_INSTANCE_H
 #define TRANSVER_WEAVE_UNIT_INSTANCE_H

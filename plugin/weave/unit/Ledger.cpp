@@ -1,4 +1,5 @@
 //===- Ledger.cpp - Records the outcome of each site ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/Ledger.h"
 #include "weave/unit/SiteText.h"

@@ -1,4 +1,5 @@
 //===- Ledger.h - Records the outcome of each site --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Every site of a function is either woven, proved to hold without
 // instrumentation, or refused with a reason. The ledger enters each outcome

@@ -1,4 +1,5 @@
 //===- LocalNames.cpp - Names declared in a function ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/LocalNames.h"
 #include "support/ast/Visitor.h"

@@ -1,4 +1,5 @@
 //===- LocalNames.h - Names declared in a function --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_WEAVE_UNIT_LOCALNAMES_H
 #define TRANSVER_WEAVE_UNIT_LOCALNAMES_H

@@ -1,4 +1,5 @@
 //===- Names.cpp - Fresh names and renaming -------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/Names.h"
 #include "support/Types.h"

@@ -1,4 +1,5 @@
 //===- Names.h - Fresh names and renaming -----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Generated names start with `__transver_` and differ from every identifier of
 // the unit. The input's own error functions and `ERROR` labels are renamed, so

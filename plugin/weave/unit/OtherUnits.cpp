@@ -1,4 +1,5 @@
 //===- OtherUnits.cpp - Whether a unit is the whole program ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/OtherUnits.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- OtherUnits.h - Whether a unit is the whole program -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A compiler does not know which files are linked later, so this is inferred
 // from declarations. A unit that is not the whole program is called open.

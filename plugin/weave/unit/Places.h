@@ -1,4 +1,5 @@
 //===- Places.h - Source locations for reports ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_WEAVE_UNIT_PLACES_H
 #define TRANSVER_WEAVE_UNIT_PLACES_H

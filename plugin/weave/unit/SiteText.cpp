@@ -1,4 +1,5 @@
 //===- SiteText.cpp - Describing sites to the user ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/SiteText.h"
 #include "automaton/print/Print.h"

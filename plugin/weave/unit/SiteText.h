@@ -1,4 +1,5 @@
 //===- SiteText.h - Describing sites to the user ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Computes the source location and the source excerpt that diagnostics, reports
 // and run-time messages show for a site.

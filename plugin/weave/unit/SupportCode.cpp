@@ -1,4 +1,5 @@
 //===- SupportCode.cpp - Gathering generated definitions ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/SupportCode.h"
 #include "support/Compat.h"

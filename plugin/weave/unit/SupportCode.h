@@ -1,4 +1,5 @@
 //===- SupportCode.h - Gathering generated definitions ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Definitions are inserted where all that they mention is declared (Helpers.h).
 // A reader prefers them in one block, so those that mention nothing of the

@@ -1,4 +1,5 @@
 //===- UnitWeave.cpp - State shared by all parts of the weave -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/UnitWeave.h"
 #include "clang/AST/Decl.h"

@@ -1,4 +1,5 @@
 //===- UnitWeave.h - State shared by all parts of the weave -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The weave is divided into these directories:
 //

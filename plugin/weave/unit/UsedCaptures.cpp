@@ -1,4 +1,5 @@
 //===- UsedCaptures.cpp - Captures that a transition uses -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/UsedCaptures.h"
 #include "automaton/CParser.h"

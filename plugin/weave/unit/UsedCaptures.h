@@ -1,4 +1,5 @@
 //===- UsedCaptures.h - Captures that a transition uses ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Finds the pattern captures (`$1`, `$2`, ...) that a transition refers to.
 // Only these operands need to be saved in temporaries or passed to a helper.

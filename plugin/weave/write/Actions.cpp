@@ -1,4 +1,5 @@
 //===- Actions.cpp - Code for the actions of a transition -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/CParser.h"
 #include "shared/code/Complement.h"

@@ -1,4 +1,5 @@
 //===- Explain.cpp - Run-time explanations of violations ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/Explain.h"
 #include "automaton/CParser.h"

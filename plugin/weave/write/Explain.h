@@ -1,4 +1,5 @@
 //===- Explain.h - Run-time explanations of violations ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // With explain=yes, the instrumentation describes a violation before it calls
 // reach_error(). It passes values and a message to the runtime

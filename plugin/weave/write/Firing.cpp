@@ -1,4 +1,5 @@
 //===- Firing.cpp - Instantiating a transition at a site ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/Firing.h"
 #include "automaton/CParser.h"

@@ -1,4 +1,5 @@
 //===- Firing.h - Instantiating a transition at a site ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Implements sub(op, m) of the TransVer paper: the actions of a transition,
 // with captures, automaton variables and building blocks replaced by C code of

@@ -1,4 +1,5 @@
 //===- LValuePath.cpp - The access path of an lvalue ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/LValuePath.h"
 #include "product/Access.h"

@@ -1,4 +1,5 @@
 //===- LValuePath.h - The access path of an lvalue --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Decomposes an lvalue into a root, a constant offset and array indices. For
 // example, `p->a.b[i].c` has the root `p`, the summed offsets of the three

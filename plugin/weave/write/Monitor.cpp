@@ -1,4 +1,5 @@
 //===- Monitor.cpp - Calls of the monitors' runtime library ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/Monitor.h"
 #include "weave/ghost/Blocks.h"

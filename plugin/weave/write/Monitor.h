@@ -1,4 +1,5 @@
 //===- Monitor.h - Calls of the monitors' runtime library -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Separately compiled units pass their messages to utils/runtime/monitor, and
 // let it run a nondeterministic automaton in all of its configurations

@@ -1,4 +1,5 @@
 //===- Operands.cpp - Spelling operands in instrumentation ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/Operands.h"
 #include "support/Types.h"

@@ -1,4 +1,5 @@
 //===- Operands.h - Spelling operands in instrumentation --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The actions of an automaton refer to parts of the program, such as `$1` or a
 // variable. Operands spells them for the current position of the traversal

@@ -1,4 +1,5 @@
 //===- Overflows.cpp - Named tests for overflow ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/Overflows.h"
 #include "shared/code/Complement.h"

@@ -1,4 +1,5 @@
 //===- Overflows.h - Named tests for overflow -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_WEAVE_WRITE_OVERFLOWS_H
 #define TRANSVER_WEAVE_WRITE_OVERFLOWS_H

@@ -1,4 +1,5 @@
 //===- Reactions.cpp - Code for an automaton's reactions ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/Reactions.h"
 #include "automaton/print/Print.h"

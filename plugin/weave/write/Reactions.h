@@ -1,4 +1,5 @@
 //===- Reactions.h - Code for an automaton's reactions ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A site has one reaction for each group of automaton states that behave alike
 // there, and a reaction has one alternative for each transition that may match.

@@ -1,4 +1,5 @@
 //===- SiteWriter.cpp - Generates the code for a site ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/SiteWriter.h"
 #include "support/ModelCode.h"

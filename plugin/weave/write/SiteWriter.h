@@ -1,4 +1,5 @@
 //===- SiteWriter.h - Generates the code for a site -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Once weave/place has found a position for a site, SiteWriter generates its
 // code, either as a statement or as a void expression. The expression is

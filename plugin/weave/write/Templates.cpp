@@ -1,4 +1,5 @@
 //===- Templates.cpp - Caching the code of similar sites ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/Templates.h"
 #include "automaton/CParser.h"

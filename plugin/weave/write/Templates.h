@@ -1,4 +1,5 @@
 //===- Templates.h - Caching the code of similar sites ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Most sites of a transition produce the same code except for their operands.
 // The tree is therefore built once per transition, with a hole for each capture

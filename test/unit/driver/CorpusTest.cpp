@@ -1,4 +1,5 @@
 //===- CorpusTest.cpp - Tests for keeping a corpus ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/execution/Corpus.h"
 #include "driver/support/Paths.h"

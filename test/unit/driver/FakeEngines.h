@@ -1,4 +1,5 @@
 //===- FakeEngines.h - Engines and a clock for tests ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_TEST_UNIT_DRIVER_FAKEENGINES_H
 #define TRANSVER_TEST_UNIT_DRIVER_FAKEENGINES_H

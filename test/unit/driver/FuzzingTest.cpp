@@ -1,4 +1,5 @@
 //===- FuzzingTest.cpp - Tests of the parsers in driver/fuzzing -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/execution/Samples.h"
 #include "driver/execution/SanitizerLog.h"

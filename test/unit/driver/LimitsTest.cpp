@@ -1,4 +1,5 @@
 //===- LimitsTest.cpp - Tests for parsing time and size limits ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Limits.h"
 #include "gtest/gtest.h"

@@ -1,4 +1,5 @@
 //===- LineMarkerTest.cpp - Tests for the line-marker parser --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/LineMarker.h"
 #include "gtest/gtest.h"

@@ -1,4 +1,5 @@
 //===- PhasesTest.cpp - Tests for dividing time among properties ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/Phases.h"
 #include "FakeEngines.h"

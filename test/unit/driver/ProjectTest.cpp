@@ -1,4 +1,5 @@
 //===- ProjectTest.cpp - Tests of reading projects and their changes ------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/execution/Samples.h"
 #include "driver/fuzzing/WorkerSchedule.h"

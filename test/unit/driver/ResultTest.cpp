@@ -1,4 +1,5 @@
 //===- ResultTest.cpp - Tests for results and their reports ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/report/Reports.h"
 #include "llvm/Support/FormatVariadic.h"

@@ -1,4 +1,5 @@
 //===- SchedulerTest.cpp - Tests for running engines concurrently ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "FakeEngines.h"
 #include "driver/support/TimeSharing.h"

@@ -1,4 +1,5 @@
 //===- SourceCacheTest.cpp - Tests for source columns ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/program/SourceCache.h"
 #include "gtest/gtest.h"

@@ -1,4 +1,5 @@
 //===- VerdictTest.cpp - Tests for combining engine results ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/Verdict.h"
 #include "FakeEngines.h"

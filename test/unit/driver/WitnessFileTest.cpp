@@ -1,4 +1,5 @@
 //===- WitnessFileTest.cpp - Tests for the YAML witness reader ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/WitnessFile.h"
 #include "gtest/gtest.h"

@@ -1,4 +1,5 @@
 //===- AutomatonParserTest.cpp - Tests for the automaton parser -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "Parsing.h"
 #include "gtest/gtest.h"

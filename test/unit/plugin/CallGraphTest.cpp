@@ -1,4 +1,5 @@
 //===- CallGraphTest.cpp - Tests for the call graph -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/CallGraph.h"
 #include "clang/Frontend/ASTUnit.h"

@@ -1,4 +1,5 @@
 //===- ComplementTest.cpp - Tests for negating conditions -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/code/Complement.h"
 #include "gtest/gtest.h"

@@ -1,4 +1,5 @@
 //===- DataflowTest.cpp - Tests for the dataflow solver -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/dataflow/Dataflow.h"
 #include "gtest/gtest.h"

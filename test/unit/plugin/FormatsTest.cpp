@@ -1,4 +1,5 @@
 //===- FormatsTest.cpp - Tests for the parsers of format strings ----------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The plugin's parser must give exactly the results in the tables. The parser
 // of the precondition engine must give the same result or reject the format.

@@ -1,4 +1,5 @@
 //===- ImplicationsTest.cpp - Tests of passes/slice/Implications.h ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "passes/slice/Implications.h"
 #include "gtest/gtest.h"

@@ -1,4 +1,5 @@
 //===- IntervalTest.cpp - Tests for interval arithmetic -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each operation is compared with the evaluation of all operand values. The
 // operands are 8-bit values, signed or unsigned, that is, -128 to 255. The ends

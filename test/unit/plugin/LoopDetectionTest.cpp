@@ -1,4 +1,5 @@
 //===- LoopDetectionTest.cpp - Tests for the loop heads of a CFA ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "Parsing.h"
 #include "gtest/gtest.h"

@@ -1,4 +1,5 @@
 //===- MachineIntTest.cpp - Tests for arithmetic with wrap-around ---------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Compares each operation, on all intervals of all types of up to four bits,
 // with llvm::APInt on all of their values.

@@ -1,4 +1,5 @@
 //===- NumericTest.cpp - Tests for the polyhedra domain -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Checks the simplex, entailment and the hull against Z3 on random systems of
 // constraints. The seed is fixed, so every run tests the same systems.

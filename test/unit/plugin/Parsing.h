@@ -1,4 +1,5 @@
 //===- Parsing.h - Inputs for the tests of the core -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_UNIT_PLUGIN_PARSING_H
 #define TRANSVER_UNIT_PLUGIN_PARSING_H

@@ -1,4 +1,5 @@
 //===- ProductTest.cpp - Tests for the product with an automaton ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "Parsing.h"
 #include "gtest/gtest.h"

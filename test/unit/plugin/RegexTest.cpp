@@ -1,4 +1,5 @@
 //===- RegexTest.cpp - Tests for the regular expressions of automata ------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/Regex.h"
 #include "llvm/Support/Regex.h"

@@ -1,4 +1,5 @@
 //===- ResidualTest.cpp - Tests for the residual program ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/residual/Residual.h"
 #include "Parsing.h"

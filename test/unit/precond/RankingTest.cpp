@@ -1,4 +1,5 @@
 //===- RankingTest.cpp - Tests of the search for ranking functions --------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/prove/Ranking.h"
 #include <gtest/gtest.h>

@@ -1,4 +1,5 @@
 //===- fuzz-automata.cpp - Fuzzing the automata parser --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Checks that every input yields automata or at least one error, and that
 // printed automata parse without errors and print identically. The files in

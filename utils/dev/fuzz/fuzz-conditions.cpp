@@ -1,4 +1,5 @@
 //===- fuzz-conditions.cpp - Fuzzing the condition parsers ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Checks that every input yields a condition or an error, in any of the three
 // formats (TransVer's, CPAchecker's, or a witness), that all transitions target

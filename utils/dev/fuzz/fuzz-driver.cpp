@@ -1,4 +1,5 @@
 //===- fuzz-driver.cpp - Fuzzing the driver's parsers ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // $PARSER selects one of the targets below. None may crash or hang.
 //

@@ -1,4 +1,5 @@
 //===- fuzz-unit.cpp - Fuzzing the plugin with whole C files --------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Parses each input with Clang and the plugin. The plugin must not crash unless
 // Clang alone does. If the input compiles, so must the instrumented program,

@@ -1,4 +1,5 @@
 //===- CBMC.cpp - Adapter for CBMC ----------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Runs CBMC with increasing unwinding bounds until it decides or time runs out.
 // Each loop has its own bound, because the cost of nested loops is the product

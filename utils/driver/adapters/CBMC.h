@@ -1,4 +1,5 @@
 //===- CBMC.h - CBMC as a service -------------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Other engines and the portfolio's auxiliary queries use CBMC as their solver.
 //

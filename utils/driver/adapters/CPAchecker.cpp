@@ -1,4 +1,5 @@
 //===- CPAchecker.cpp - Adapter for CPAchecker ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The parts of a property are checked one at a time, because CPAchecker often
 // fails on their combination even if each is easy.

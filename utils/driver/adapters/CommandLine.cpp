@@ -1,4 +1,5 @@
 //===- CommandLine.cpp - Verifiers run from a command template ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/adapters/CommandLine.h"
 #include "driver/adapters/EngineError.h"

@@ -1,4 +1,5 @@
 //===- CommandLine.h - Verifiers run from a command template ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A command template may contain these placeholders:
 //

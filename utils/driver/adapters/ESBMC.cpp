@@ -1,4 +1,5 @@
 //===- ESBMC.cpp - Adapter for ESBMC --------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Uses incremental bounded model checking only. In ESBMC 8.4, the inductive
 // step of k-induction does not havoc everything that a loop modifies (a

@@ -1,4 +1,5 @@
 //===- Engine.cpp - The interface of verifiers and testers ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/adapters/Engine.h"
 #include "driver/adapters/EngineError.h"

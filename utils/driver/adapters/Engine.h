@@ -1,4 +1,5 @@
 //===- Engine.h - The interface of verifiers and testers --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An engine decides whether a program can call reach_error(). Its adapter is a
 // subclass of Engine in one file, and one line in portfolio/Engines.def. For each

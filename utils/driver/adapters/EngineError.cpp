@@ -1,4 +1,5 @@
 //===- EngineError.cpp - Diagnosing engine failures -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/adapters/EngineError.h"
 #include "driver/support/StringUtils.h"

@@ -1,4 +1,5 @@
 //===- EngineError.h - Diagnosing engine failures ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An engine may be too old, run out of memory or time, crash, or reject the
 // program. Each case is reported in one line: what happened, what may help, and

@@ -1,4 +1,5 @@
 //===- Explore.cpp - Testing by enumeration of inputs ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // This built-in engine compiles and runs the program, forking at each
 // nondeterministic input (runtime/explore/explore.c). If all inputs are Boolean

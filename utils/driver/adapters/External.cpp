@@ -1,4 +1,5 @@
 //===- External.cpp - Verifiers that need only a command line -------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // See CommandLine.h for the fields and the placeholders.
 //

@@ -1,4 +1,5 @@
 //===- FramaC.cpp - Adapter for Frama-C's Eva -----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Eva over-approximates, so it can prove unreachability but its alarms are
 // inconclusive. A proof counts only if there is no warning and no alarm of any

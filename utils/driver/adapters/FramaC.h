@@ -1,4 +1,5 @@
 //===- FramaC.h - Per-goal analysis with Eva --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_ADAPTERS_FRAMAC_H
 #define TRANSVER_DRIVER_ADAPTERS_FRAMAC_H

@@ -1,4 +1,5 @@
 //===- Fuzzers.cpp - Adapters for libFuzzer and AFL++ ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Fuzzers find violations but prove nothing. Both drive the program through
 // runtime/fuzz/program/fuzz.c, which decodes their bytes into inputs. libFuzzer

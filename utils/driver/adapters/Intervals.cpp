@@ -1,4 +1,5 @@
 //===- Intervals.cpp - Adapter for the interval analysis ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Makes the plugin's interval analysis (plugin/analysis/value) a conditional
 // verifier. It takes a fraction of a second, so it suits the start of a chain.

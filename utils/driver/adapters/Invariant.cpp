@@ -1,4 +1,5 @@
 //===- Invariant.cpp - Loop invariants found by an engine -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/adapters/Invariant.h"
 

@@ -1,4 +1,5 @@
 //===- Invariant.h - Loop invariants found by an engine ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_ADAPTERS_INVARIANT_H
 #define TRANSVER_DRIVER_ADAPTERS_INVARIANT_H

@@ -1,4 +1,5 @@
 //===- Native.cpp - Compiler flags for native execution -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/adapters/Native.h"
 #include "driver/execution/Sanitizers.h"

@@ -1,4 +1,5 @@
 //===- Native.h - Compiler flags for native execution -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A compiler may assume that undefined behavior does not occur. After a branch
 // on an uninitialized variable, for example, control may fall through into the

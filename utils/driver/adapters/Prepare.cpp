@@ -1,4 +1,5 @@
 //===- Prepare.cpp - Generating an engine's input -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The default implementation of Engine::prepare(), and the native mode.
 //

@@ -1,4 +1,5 @@
 //===- ProgramCorpus.cpp - The corpus of a fuzzed program -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/adapters/ProgramCorpus.h"
 #include "driver/adapters/Reached.h"

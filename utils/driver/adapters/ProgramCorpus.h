@@ -1,4 +1,5 @@
 //===- ProgramCorpus.h - The corpus of a fuzzed program ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A program with a main function starts from a few fixed inputs, its project's
 // samples, and the inputs that earlier runs have saved in the user's cache.

@@ -1,4 +1,5 @@
 //===- Reached.cpp - Reachable external symbols ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/adapters/Reached.h"
 #include "llvm/ADT/DenseMap.h"

@@ -1,4 +1,5 @@
 //===- Reached.h - Reachable external symbols -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A program often contains many functions that it never calls, and their
 // callees are irrelevant to its executions. With -ffunction-sections, each

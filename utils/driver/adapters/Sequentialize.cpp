@@ -1,4 +1,5 @@
 //===- Sequentialize.cpp - CBMC on a sequentialized program ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // CBMC's own concurrency support rejects shared pointers and models few
 // synchronization primitives. This engine gives it a sequential program

@@ -1,4 +1,5 @@
 //===- Shapes.cpp - Adapter for the shape analysis ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Runs the plugin's shape analysis (utils/engines/shapes/ShapeAnalysis.h),
 // which proves properties of unbounded data structures. It analyzes the

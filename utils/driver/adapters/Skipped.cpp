@@ -1,4 +1,5 @@
 //===- Skipped.cpp - Proofs that skip part of the program -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/adapters/Skipped.h"
 #include "driver/support/StringUtils.h"

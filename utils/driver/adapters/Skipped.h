@@ -1,4 +1,5 @@
 //===- Skipped.h - Proofs that skip part of the program ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Some verifiers answer "true" after ignoring part of the program, and at most
 // print a warning. Such an answer is not a proof.

@@ -1,4 +1,5 @@
 //===- States.cpp - Testing with state matching ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Executes a reactive program for all representative inputs
 // (plugin/passes/lower/InputDomains.cpp), and continues from each state only

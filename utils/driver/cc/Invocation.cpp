@@ -1,4 +1,5 @@
 //===- Invocation.cpp - Classifying a Clang command line ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/cc/Invocation.h"
 #include "support/Compat.h"

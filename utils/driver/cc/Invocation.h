@@ -1,4 +1,5 @@
 //===- Invocation.h - Classifying a Clang command line ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Determines what transver-cc must know about a command line before passing it
 // to Clang. It uses Clang's own option table, so joined options, aliases and

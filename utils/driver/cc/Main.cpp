@@ -1,4 +1,5 @@
 //===- Main.cpp - transver-cc, an instrumenting C compiler ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A drop-in replacement for CC that runs Clang with the plugin's flags
 // prepended. Each C translation unit is instrumented with automata whose state

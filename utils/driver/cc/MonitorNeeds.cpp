@@ -1,4 +1,5 @@
 //===- MonitorNeeds.cpp - What the selected monitors require --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/cc/MonitorNeeds.h"
 #include "automaton/Monitors.h"

@@ -1,4 +1,5 @@
 //===- MonitorNeeds.h - What the selected monitors require ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_CC_MONITORNEEDS_H
 #define TRANSVER_DRIVER_CC_MONITORNEEDS_H

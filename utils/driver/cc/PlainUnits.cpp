@@ -1,4 +1,5 @@
 //===- PlainUnits.cpp - Uninstrumented translation units ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/cc/PlainUnits.h"
 #include "llvm/ADT/STLExtras.h"

@@ -1,4 +1,5 @@
 //===- PlainUnits.h - Uninstrumented translation units ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // With --on-error=plain, a unit that cannot be transformed is compiled
 // unchanged. Its object file records this in the section `.transver.plain`. The

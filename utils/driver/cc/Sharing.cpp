@@ -1,4 +1,5 @@
 //===- Sharing.cpp - Sharing state between shared libraries ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/cc/Sharing.h"
 #include "driver/support/Arguments.h"

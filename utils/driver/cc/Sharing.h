@@ -1,4 +1,5 @@
 //===- Sharing.h - Sharing state between shared libraries -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The automata keep their state in weak symbols, which the dynamic linker
 // unifies. If it cannot see them, each library has its own state, and memory

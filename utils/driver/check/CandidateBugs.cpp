@@ -1,4 +1,5 @@
 //===- CandidateBugs.cpp - Inadmissible preconditions ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/CandidateBugs.h"
 #include "driver/check/Modular.h"

@@ -1,4 +1,5 @@
 //===- CandidateBugs.h - Inadmissible preconditions -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A public function that needs an inadmissible precondition is not proved. The
 // precondition is reported as a candidate bug (docs/how-to/libraries.md).

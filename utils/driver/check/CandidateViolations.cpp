@@ -1,4 +1,5 @@
 //===- CandidateViolations.cpp - Confirming candidate violations ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/CandidateViolations.h"
 #include "driver/execution/Sandbox.h"

@@ -1,4 +1,5 @@
 //===- CandidateViolations.h - Confirming candidate violations --*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_CHECK_CANDIDATEVIOLATIONS_H
 #define TRANSVER_DRIVER_CHECK_CANDIDATEVIOLATIONS_H

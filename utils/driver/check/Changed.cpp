@@ -1,4 +1,5 @@
 //===- Changed.cpp - The functions that a change affects ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/Changed.h"
 #include "driver/check/FunctionChecker.h"

@@ -1,4 +1,5 @@
 //===- Changed.h - The functions that a change affects ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_CHECK_CHANGED_H
 #define TRANSVER_DRIVER_CHECK_CHANGED_H

@@ -1,4 +1,5 @@
 //===- FunctionChecker.h - The phases of checking functions -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_CHECK_FUNCTIONCHECKER_H
 #define TRANSVER_DRIVER_CHECK_FUNCTIONCHECKER_H

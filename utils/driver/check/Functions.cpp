@@ -1,4 +1,5 @@
 //===- Functions.cpp - Checking all functions of a library or project -----===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/Functions.h"
 #include "driver/adapters/EngineError.h"

@@ -1,4 +1,5 @@
 //===- Functions.h - Checking each function of a project --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `transver check --functions lib.c`, or `-p build/` for a whole build, checks
 // each function as `--entry` does, in parallel and in separate processes. A

@@ -1,4 +1,5 @@
 //===- LibraryCheck.cpp - Checking a library within a budget --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/LibraryCheck.h"
 #include "driver/check/CandidateBugs.h"

@@ -1,4 +1,5 @@
 //===- LibraryCheck.h - Checking a library within a budget ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // In a small library, proofs come first and get a fifth of the budget. The rest
 // goes to fuzzing what they leave open (fuzzing/Campaign.h). If coverage stalls

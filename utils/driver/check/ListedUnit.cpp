@@ -1,4 +1,5 @@
 //===- ListedUnit.cpp - Indexing translation units ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/Modular.h"
 #include "driver/support/Clang.h"

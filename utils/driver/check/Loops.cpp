@@ -1,4 +1,5 @@
 //===- Loops.cpp - Termination, loop by loop ------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/Loops.h"
 #include "driver/program/SourceCache.h"

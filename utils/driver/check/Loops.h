@@ -1,4 +1,5 @@
 //===- Loops.h - Termination, loop by loop ----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // If termination is the only property, each loop is first analyzed on its own
 // (utils/engines/precond/loops). A function that this proves outright needs no other

@@ -1,4 +1,5 @@
 //===- Modular.cpp - Running the `preconditions` engine -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/Modular.h"
 #include "automaton/Parser.h"

@@ -1,4 +1,5 @@
 //===- Modular.h - Running the `preconditions` engine -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The engine (utils/engines/precond) checks all built-in properties of a
 // function at once, following calls across units. Its input is the LLVM IR of

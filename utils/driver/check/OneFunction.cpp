@@ -1,4 +1,5 @@
 //===- OneFunction.cpp - Checking one function ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/OneFunction.h"
 #include "driver/check/CandidateViolations.h"

@@ -1,4 +1,5 @@
 //===- OneFunction.h - Checking one function --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The `preconditions` engine (Modular.h) runs first. If it cannot decide, the
 // portfolio checks a harness that calls the function with arbitrary arguments

@@ -1,4 +1,5 @@
 //===- PluginOptions.cpp - From the command line to the plugin ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/PluginOptions.h"
 #include "driver/portfolio/Models.h"

@@ -1,4 +1,5 @@
 //===- PluginOptions.h - From the command line to the plugin ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Translates the driver's options, the project's `.transver` file and the
 // candidate invariants into options for the plugin.

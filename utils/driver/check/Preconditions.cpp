@@ -1,4 +1,5 @@
 //===- Preconditions.cpp - Preconditions from counterexamples -------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `check --entry f` calls f with all arguments that its types allow. Many of
 // these calls are invalid: `average(values, 0)` divides by zero, but the caller

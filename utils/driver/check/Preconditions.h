@@ -1,4 +1,5 @@
 //===- Preconditions.h - Preconditions from counterexamples -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_CHECK_PRECONDITIONS_H
 #define TRANSVER_DRIVER_CHECK_PRECONDITIONS_H

@@ -1,4 +1,5 @@
 //===- ProofCache.cpp - Proofs of earlier runs ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/ProofCache.h"
 #include "driver/check/PluginOptions.h"

@@ -1,4 +1,5 @@
 //===- ProofCache.h - Proofs of earlier runs --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The key of a program's proofs covers its preprocessed text, the bytes of every
 // file that it includes, the options, the files that they name, the engines and

@@ -1,4 +1,5 @@
 //===- Slurm.cpp - Running work units as a Slurm job array ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/Slurm.h"
 #include "driver/execution/ProgramInputs.h"

@@ -1,4 +1,5 @@
 //===- Slurm.h - Running work units as a Slurm job array --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_CHECK_SLURM_H
 #define TRANSVER_DRIVER_CHECK_SLURM_H

@@ -1,4 +1,5 @@
 //===- Staged.cpp - Checking the changes staged in git --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/Staged.h"
 #include "driver/check/Functions.h"

@@ -1,4 +1,5 @@
 //===- Staged.h - Checking the changes staged in git ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `check --staged` checks git's index, which may differ from the work tree. It runs
 // in a hook, so it finds the build by itself, and only a new violation fails it.

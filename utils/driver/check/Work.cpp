@@ -1,4 +1,5 @@
 //===- Work.cpp - Distributing a project over machines --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/Work.h"
 #include "driver/check/FunctionChecker.h"

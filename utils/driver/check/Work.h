@@ -1,4 +1,5 @@
 //===- Work.h - Distributing a project over machines ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `check -p build --write-work DIR` writes one self-contained unit of work per
 // translation unit, which lists the files that its functions can reach:

@@ -1,4 +1,5 @@
 //===- Automata.cpp - transver automata -----------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/Parser.h"
 #include "automaton/print/Print.h"

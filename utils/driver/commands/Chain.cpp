@@ -1,4 +1,5 @@
 //===- Chain.cpp - transver chain -----------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Conditional verification with off-the-shelf tools (Reducers, Section 3). The
 // paths that one engine verified become a condition, the reducer turns the

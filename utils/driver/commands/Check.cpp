@@ -1,4 +1,5 @@
 //===- Check.cpp - transver check -----------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Selects the targets: one program, one function, or the functions of a library,
 // of a commit, or of work units.

@@ -1,4 +1,5 @@
 //===- CheckOptions.cpp - Parsing the options of check --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/commands/CheckOptions.h"
 #include "driver/adapters/CommandLine.h"

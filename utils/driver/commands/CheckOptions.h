@@ -1,4 +1,5 @@
 //===- CheckOptions.h - Parsing the options of check ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_COMMANDS_CHECKOPTIONS_H
 #define TRANSVER_DRIVER_COMMANDS_CHECKOPTIONS_H

@@ -1,4 +1,5 @@
 //===- CheckProgram.cpp - Checking a program with the portfolio -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/commands/CheckProgram.h"
 #include "driver/check/CandidateBugs.h"

@@ -1,4 +1,5 @@
 //===- CheckProgram.h - Checking a program with the portfolio ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Properties that the user names are decided together, in one query that ends at
 // the first violation. Otherwise `check` takes the properties whose automata have

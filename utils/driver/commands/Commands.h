@@ -1,4 +1,5 @@
 //===- Commands.h - The commands of the driver ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_COMMANDS_COMMANDS_H
 #define TRANSVER_DRIVER_COMMANDS_COMMANDS_H

@@ -1,4 +1,5 @@
 //===- Completion.cpp - Shell completion ----------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/commands/Manual.h"
 #include "driver/portfolio/EngineSelection.h"

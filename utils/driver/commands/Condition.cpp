@@ -1,4 +1,5 @@
 //===- Condition.cpp - transver condition ---------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Builds a condition automaton from what a verifier proved or a test suite
 // executed. This file runs the tool and records its findings; the plugin

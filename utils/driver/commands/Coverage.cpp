@@ -1,4 +1,5 @@
 //===- Coverage.cpp - Which goals a test suite executes -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/commands/Coverage.h"
 #include "driver/execution/LibFuzzer.h"

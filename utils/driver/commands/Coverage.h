@@ -1,4 +1,5 @@
 //===- Coverage.h - Which goals a test suite executes -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The program is instrumented with a call at each goal, compiled, and run with
 // each test. A test is a list of inputs: a file for replay (docs/reference/check.md), or

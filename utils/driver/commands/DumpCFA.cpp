@@ -1,4 +1,5 @@
 //===- DumpCFA.cpp - transver dump-cfa ------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/commands/Commands.h"
 #include "driver/support/Clang.h"

@@ -1,4 +1,5 @@
 //===- Hangs.cpp - transver hangs -----------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Runs a monitored program on inputs that have timed out. Instead of printing
 // reports, its monitor writes each reply of the hang analyzer to a file.

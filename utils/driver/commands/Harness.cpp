@@ -1,4 +1,5 @@
 //===- Harness.cpp - transver harness -------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/Modular.h"
 #include "driver/commands/Commands.h"

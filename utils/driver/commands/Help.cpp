@@ -1,4 +1,5 @@
 //===- Help.cpp - The output of --help and --help-all ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/commands/Commands.h"
 #include "driver/commands/Manual.h"

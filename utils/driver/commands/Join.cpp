@@ -1,4 +1,5 @@
 //===- Join.cpp - transver join -------------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/commands/Commands.h"
 #include "driver/result/Result.h"

@@ -1,4 +1,5 @@
 //===- Main.cpp - The command transver ------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // transver COMMAND [OPTION]... FILE [-- CLANG-FLAG...]
 //

@@ -1,4 +1,5 @@
 //===- Manual.cpp - The manual page ---------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/commands/Manual.h"
 #include "driver/commands/Commands.h"

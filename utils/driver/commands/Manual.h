@@ -1,4 +1,5 @@
 //===- Manual.h - Help, manual page and shell completion --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // All are generated from the commands' CommandInfo (Arguments.h).
 //

@@ -1,4 +1,5 @@
 //===- Output.cpp - The outputs of a checking command ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/commands/Output.h"
 #include "driver/report/HtmlReport.h"

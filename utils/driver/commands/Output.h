@@ -1,4 +1,5 @@
 //===- Output.h - The outputs of a checking command -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_COMMANDS_OUTPUT_H
 #define TRANSVER_DRIVER_COMMANDS_OUTPUT_H

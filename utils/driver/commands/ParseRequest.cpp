@@ -1,4 +1,5 @@
 //===- ParseRequest.cpp - From options to a request -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/Loops.h"
 #include "driver/commands/Commands.h"

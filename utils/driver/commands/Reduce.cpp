@@ -1,4 +1,5 @@
 //===- Reduce.cpp - transver reduce ---------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/commands/Commands.h"
 #include "driver/program/ExcludedExecutions.h"

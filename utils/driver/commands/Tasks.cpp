@@ -1,4 +1,5 @@
 //===- Tasks.cpp - transver tasks -----------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Transforms sets of verification tasks. Each pair of a program and a property
 // becomes a reachability task.

@@ -1,4 +1,5 @@
 //===- Transform.cpp - transver transform ---------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/check/PluginOptions.h"
 #include "driver/commands/Commands.h"

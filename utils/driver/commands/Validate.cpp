@@ -1,4 +1,5 @@
 //===- Validate.cpp - Validating witnesses --------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/commands/Validate.h"
 #include "driver/adapters/CBMC.h"

@@ -1,4 +1,5 @@
 //===- Validate.h - Validating witnesses ------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Witnesses are not trusted. Invariants become candidates of an inductive proof
 // (plugin/passes/induction/Candidates.h), which asserts them. The waypoints of

@@ -1,4 +1,5 @@
 //===- WriteWitness.cpp - The witnesses of a verdict ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/Liveness.h"
 #include "automaton/Parser.h"

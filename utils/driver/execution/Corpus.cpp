@@ -1,4 +1,5 @@
 //===- Corpus.cpp - Keeping a fuzzer's inputs -----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/execution/Corpus.h"
 #include "driver/support/Paths.h"

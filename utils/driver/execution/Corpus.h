@@ -1,4 +1,5 @@
 //===- Corpus.h - Keeping a fuzzer's inputs ---------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A corpus is a directory with one file per input, named by its hash. Runs may
 // share one without locks: no file is overwritten, and one that is incomplete

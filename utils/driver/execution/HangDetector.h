@@ -1,4 +1,5 @@
 //===- HangDetector.h - Building with the hang detector ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_EXECUTION_HANGDETECTOR_H
 #define TRANSVER_DRIVER_EXECUTION_HANGDETECTOR_H

@@ -1,4 +1,5 @@
 //===- LibFuzzer.cpp - Running libFuzzer ----------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/execution/LibFuzzer.h"
 #include "llvm/ADT/StringExtras.h"

@@ -1,4 +1,5 @@
 //===- LibFuzzer.h - Running libFuzzer --------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Programs and libraries have different input formats and runtimes, but both
 // are libFuzzer executables whose runtime handles timeouts and leaks itself.

@@ -1,4 +1,5 @@
 //===- ProgramInputs.cpp - The external inputs of a program ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/execution/ProgramInputs.h"
 #include "llvm/ADT/SmallVector.h"

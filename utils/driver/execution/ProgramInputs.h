@@ -1,4 +1,5 @@
 //===- ProgramInputs.h - The external inputs of a program -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A violation in an ordinary program is reproduced by running it with certain
 // arguments, environment variables, files and standard input. These are printed

@@ -1,4 +1,5 @@
 //===- Samples.cpp - Sample inputs in a project ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/execution/Samples.h"
 #include "driver/support/Limits.h"

@@ -1,4 +1,5 @@
 //===- Samples.h - Sample inputs in a project -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The data files and string literals of a project's tests and examples make
 // good seeds for a fuzzer.

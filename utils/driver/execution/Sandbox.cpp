@@ -1,4 +1,5 @@
 //===- Sandbox.cpp - Isolating the user's program -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/HangDetector.h"

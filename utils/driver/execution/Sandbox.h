@@ -1,4 +1,5 @@
 //===- Sandbox.h - Isolating the user's program -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Testers run the program on arbitrary inputs, so code such as `remove(name)`
 // or `kill(n, 9)` will eventually do damage. The program therefore runs under

@@ -1,4 +1,5 @@
 //===- SanitizerLog.cpp - The reports of sanitizers -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/execution/SanitizerLog.h"
 #include "llvm/ADT/StringExtras.h"

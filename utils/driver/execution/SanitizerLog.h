@@ -1,4 +1,5 @@
 //===- SanitizerLog.h - The reports of sanitizers ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Reads the reports of Clang's sanitizers, assert() and woven automata, which may
 // be mixed with the program's own output.

@@ -1,4 +1,5 @@
 //===- Sanitizers.cpp - Which sanitizers a build gets ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/execution/Sanitizers.h"
 #include "driver/support/Clang.h"

@@ -1,4 +1,5 @@
 //===- Sanitizers.h - Which sanitizers a build gets -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A sanitizer's check detects faults, which have names such as
 // `misaligned-pointer-use`. An automaton claims the faults that violate its

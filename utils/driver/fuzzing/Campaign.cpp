@@ -1,4 +1,5 @@
 //===- Campaign.cpp - Fuzzing a library through its harness ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/fuzzing/Campaign.h"
 #include "driver/execution/Corpus.h"

@@ -1,4 +1,5 @@
 //===- Campaign.h - Fuzzing a library through its harness -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Several libFuzzer processes share a corpus and run until they are stopped; a
 // fault does not end them (utils/runtime/fuzz/library). Meanwhile the driver

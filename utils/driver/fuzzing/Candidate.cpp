@@ -1,4 +1,5 @@
 //===- Candidate.cpp - From a failing execution to a reproducer -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/fuzzing/Candidate.h"
 #include "harness/api/Names.h"

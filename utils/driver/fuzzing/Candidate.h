@@ -1,4 +1,5 @@
 //===- Candidate.h - From a failing execution to a reproducer ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The supervisor (utils/runtime/fuzz/library) writes a trace of each new fault:
 //

@@ -1,4 +1,5 @@
 //===- FuzzBuild.cpp - Building a project for fuzzing ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/fuzzing/FuzzBuild.h"
 #include "driver/execution/HangDetector.h"

@@ -1,4 +1,5 @@
 //===- FuzzBuild.h - Building a project for fuzzing -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each unit is compiled once, with sanitizers, coverage and loop counters, and is
 // kept in the cache. Both the fuzzer and the reproducers link these objects. They

@@ -1,4 +1,5 @@
 //===- Library.cpp - The code under test, and how to run it ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/fuzzing/Library.h"
 #include "driver/execution/Sandbox.h"

@@ -1,4 +1,5 @@
 //===- Library.h - The code under test, and how to run it -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Code is reached in three ways: through the project's fuzz targets, through the
 // main() of its programs, and through generated calls of its public functions.

@@ -1,4 +1,5 @@
 //===- LineCoverage.cpp - Line coverage of a fuzzing campaign -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/fuzzing/LineCoverage.h"
 #include "driver/support/Paths.h"

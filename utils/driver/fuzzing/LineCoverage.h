@@ -1,4 +1,5 @@
 //===- LineCoverage.h - Line coverage of a fuzzing campaign -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Maps the fuzzer's own basic-block counters to lines through the DWARF line
 // table, so coverage needs no second build. A line is covered if one of its

@@ -1,4 +1,5 @@
 //===- Seeds.cpp - The initial corpus and dictionary ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/fuzzing/Seeds.h"
 #include "driver/execution/Corpus.h"

@@ -1,4 +1,5 @@
 //===- Seeds.h - The initial corpus and dictionary --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Samples come from the data files and string literals of the project's tests.
 // Each is wrapped in a call of the functions that reach the most code, and is

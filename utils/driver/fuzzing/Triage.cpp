@@ -1,4 +1,5 @@
 //===- Triage.cpp - Confirming and deduplicating faults -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/fuzzing/Triage.h"
 #include "driver/execution/SanitizerLog.h"

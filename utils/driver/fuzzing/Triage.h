@@ -1,4 +1,5 @@
 //===- Triage.h - Confirming and deduplicating faults -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A candidate counts only if its reproducer fails in a fresh process, in the
 // project's code. Faults of one kind are one bug if they are on the same line, if

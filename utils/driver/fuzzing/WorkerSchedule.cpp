@@ -1,4 +1,5 @@
 //===- WorkerSchedule.cpp - Dividing the cores among fuzzers --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/fuzzing/WorkerSchedule.h"
 #include <cmath>

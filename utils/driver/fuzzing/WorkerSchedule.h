@@ -1,4 +1,5 @@
 //===- WorkerSchedule.h - Dividing the cores among fuzzers ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Fuzz targets, programs and generated calls run in separate processes, of which
 // there may be more than cores. Restarting one would repeat its corpus, so they

@@ -1,4 +1,5 @@
 //===- Argument.cpp - Explaining a proof ----------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/inference/Argument.h"
 #include "driver/program/InstrumentedProgram.h"

@@ -1,4 +1,5 @@
 //===- Argument.h - Explaining a proof --------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_INFERENCE_ARGUMENT_H
 #define TRANSVER_DRIVER_INFERENCE_ARGUMENT_H

@@ -1,4 +1,5 @@
 //===- Equalities.cpp - Inferring linear equalities -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/inference/Equalities.h"
 #include <map>

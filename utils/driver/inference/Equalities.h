@@ -1,4 +1,5 @@
 //===- Equalities.h - Inferring linear equalities ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Computes the affine hull of the samples (Karr, 1976) by Gaussian elimination
 // modulo a large prime. This keeps numbers bounded, and suffices because only

@@ -1,4 +1,5 @@
 //===- Induction.cpp - Proofs for unbounded loops -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Two engines share one search (inference/Search.h): `ranking` for termination
 // and liveness, and `invariants` for safety. The search starts with the sketch

@@ -1,4 +1,5 @@
 //===- InvariantLearner.cpp - Learning invariants from states -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/inference/InvariantLearner.h"
 #include "driver/inference/Equalities.h"

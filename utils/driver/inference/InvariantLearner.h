@@ -1,4 +1,5 @@
 //===- InvariantLearner.h - Learning invariants from states -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A cut point has thousands of candidate invariants: the program's comparisons,
 // bounds, linear equations, and implications between them. That is too many for

@@ -1,4 +1,5 @@
 //===- RankingSynthesis.cpp - Ranking functions from samples --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/inference/RankingSynthesis.h"
 

@@ -1,4 +1,5 @@
 //===- RankingSynthesis.h - Ranking functions from samples ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Greedily builds a lexicographic ranking function (Alias et al., SAS 2010).
 // The candidates are differences of compared values, variables, and sums of

@@ -1,4 +1,5 @@
 //===- RecurrentSet.cpp - Non-termination by recurrent sets ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // For odd x, `while (x != 0) x += 2;` repeats a state only after 2^31
 // iterations. However, every iteration that starts with an odd x is followed by

@@ -1,4 +1,5 @@
 //===- Search.cpp - Counterexample-guided proof search --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/inference/Search.h"
 #include "driver/inference/Argument.h"

@@ -1,4 +1,5 @@
 //===- Search.h - Counterexample-guided proof search ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // CBMC checks one guess for each cut point and returns a path for each failed
 // assertion. If the path starts an iteration in a state that can be separated

@@ -1,4 +1,5 @@
 //===- SketchEngine.cpp - Engines that complete a sketch ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/inference/SketchEngine.h"
 #include "driver/adapters/CBMC.h"

@@ -1,4 +1,5 @@
 //===- SketchEngine.h - Engines that complete a sketch ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_INFERENCE_SKETCHENGINE_H
 #define TRANSVER_DRIVER_INFERENCE_SKETCHENGINE_H

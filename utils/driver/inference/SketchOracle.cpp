@@ -1,4 +1,5 @@
 //===- SketchOracle.cpp - Sampling states and checking guesses ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/inference/SketchOracle.h"
 #include "driver/adapters/CBMC.h"

@@ -1,4 +1,5 @@
 //===- SketchOracle.h - Sampling states and checking guesses ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Proofs are learned from examples (Garg et al., CAV 2014), which have two
 // sources. Executing the sketch on small random inputs quickly yields thousands

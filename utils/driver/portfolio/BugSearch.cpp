@@ -1,4 +1,5 @@
 //===- BugSearch.cpp - Fuzzing for many properties at once ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/BugSearch.h"
 #include "automaton/Liveness.h"

@@ -1,4 +1,5 @@
 //===- BugSearch.h - Fuzzing for many properties at once --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A query (Portfolio.h) ends at its first violation. With a dozen properties,
 // most of the time would then go into transforming and compiling the program

@@ -1,4 +1,5 @@
 //===- Confirm.cpp - Confirming alarms by replay --------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/Confirm.h"
 #include "automaton/Embedded.h"

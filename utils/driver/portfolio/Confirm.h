@@ -1,4 +1,5 @@
 //===- Confirm.h - Confirming alarms by replay ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Engines report false alarms, for example because they approximate a library
 // function or give undefined behavior a meaning. Each alarm is therefore

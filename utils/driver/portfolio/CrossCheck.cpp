@@ -1,4 +1,5 @@
 //===- CrossCheck.cpp - Testing a proof by execution ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/CrossCheck.h"
 #include "driver/adapters/Native.h"

@@ -1,4 +1,5 @@
 //===- CrossCheck.h - Testing a proof by execution --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Before a proof is printed, the unmodified program runs on a few inputs under
 // sanitizers. These runs share no code with the instrumentation, the analyses or

@@ -1,4 +1,5 @@
 //===- EngineSelection.cpp - Selecting engines by name --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/EngineSelection.h"
 #include "driver/adapters/CBMC.h"

@@ -1,4 +1,5 @@
 //===- EngineSelection.h - Selecting engines by name ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_PORTFOLIO_ENGINESELECTION_H
 #define TRANSVER_DRIVER_PORTFOLIO_ENGINESELECTION_H

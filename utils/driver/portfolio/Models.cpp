@@ -1,4 +1,5 @@
 //===- Models.cpp - Library models and their assumptions ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Verdict.h"

@@ -1,4 +1,5 @@
 //===- Models.h - Library models and their assumptions ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // With --models, functions that the program does not define get their bodies
 // from the user's model files or from share/transver/models. A proof is then

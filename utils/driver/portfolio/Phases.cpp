@@ -1,4 +1,5 @@
 //===- Phases.cpp - Dividing time among properties ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/Phases.h"
 #include "driver/support/Defaults.h"

@@ -1,4 +1,5 @@
 //===- Phases.h - Dividing time among properties ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Without `--property`, `check` decides all default properties within one time
 // limit. It works in phases. Each phase partitions the open properties into

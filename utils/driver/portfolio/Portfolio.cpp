@@ -1,4 +1,5 @@
 //===- Portfolio.cpp - Deciding one query with several engines ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/Portfolio.h"
 #include "driver/adapters/Skipped.h"

@@ -1,4 +1,5 @@
 //===- Portfolio.h - Deciding one query with several engines ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A query is a program with one or more properties woven in. The portfolio
 // transforms the program, runs the engines concurrently (Scheduler.h), replays

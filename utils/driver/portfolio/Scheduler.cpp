@@ -1,4 +1,5 @@
 //===- Scheduler.cpp - Running engines concurrently -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/Scheduler.h"
 #include "driver/support/Limits.h"

@@ -1,4 +1,5 @@
 //===- Scheduler.h - Running engines concurrently ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Runs each engine in a thread, until one result decides the query. The
 // scheduler knows engines only by their capabilities, and reads the time through

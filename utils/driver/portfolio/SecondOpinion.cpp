@@ -1,4 +1,5 @@
 //===- SecondOpinion.cpp - Confirming a proof with another prover ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/SecondOpinion.h"
 #include "llvm/ADT/MapVector.h"

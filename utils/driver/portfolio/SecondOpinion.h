@@ -1,4 +1,5 @@
 //===- SecondOpinion.h - Confirming a proof with another prover -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // If the first proof wins, the bugs of all provers add up. A proof that two
 // independent provers agree on is wrong only if both have a bug on that

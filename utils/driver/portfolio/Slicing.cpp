@@ -1,4 +1,5 @@
 //===- Slicing.cpp - Verifying slices of a large program ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Slices the instrumented program (plugin/passes/slice/Relevance.h) and gives
 // the slices to the other verifiers. It starts with the coarsest abstract

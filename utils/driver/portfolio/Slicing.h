@@ -1,4 +1,5 @@
 //===- Slicing.h - Verifying slices of a large program ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_PORTFOLIO_SLICING_H
 #define TRANSVER_DRIVER_PORTFOLIO_SLICING_H

@@ -1,4 +1,5 @@
 //===- Vacuity.cpp - Detecting vacuous proofs -----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/Vacuity.h"
 #include "driver/adapters/CBMC.h"

@@ -1,4 +1,5 @@
 //===- Vacuity.h - Detecting vacuous proofs ---------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `__VERIFIER_assume(n < 0 && n > 9)` makes every property true. A proof is
 // considered vacuous if the program has assumptions and provably no execution

@@ -1,4 +1,5 @@
 //===- Verdict.cpp - Combining engine results into a verdict --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/Verdict.h"
 #include "automaton/Liveness.h"

@@ -1,4 +1,5 @@
 //===- Verdict.h - Combining engine results into a verdict ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Engines decide whether reach_error() is reachable. That decides the property
 // only if the transformation is sound (for a proof) or free of false alarms

@@ -1,4 +1,5 @@
 //===- CheckSites.cpp - The checks in the user's code ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/program/CheckSites.h"
 #include "automaton/Liveness.h"

@@ -1,4 +1,5 @@
 //===- CheckSites.h - The checks in the user's code -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_PROGRAM_CHECKSITES_H
 #define TRANSVER_DRIVER_PROGRAM_CHECKSITES_H

@@ -1,4 +1,5 @@
 //===- Claims.cpp - Guarantees of a transformation ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/program/Claims.h"
 #include "llvm/ADT/STLExtras.h"

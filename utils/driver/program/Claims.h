@@ -1,4 +1,5 @@
 //===- Claims.h - Guarantees of a transformation ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // For each automaton, the plugin's report states whether the instrumented
 // program is free of false alarms, and whether it is sound, that is, preserves

@@ -1,4 +1,5 @@
 //===- ExcludedExecutions.cpp - Verdicts about a subset of executions -----===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/program/ExcludedExecutions.h"
 #include "driver/support/Files.h"

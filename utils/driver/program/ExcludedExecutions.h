@@ -1,4 +1,5 @@
 //===- ExcludedExecutions.h - Partial verdicts ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // With --condition, --base or --part, the engines check a residual program. Its
 // violations are violations of the original, but a proof covers only the

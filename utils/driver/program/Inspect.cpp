@@ -1,4 +1,5 @@
 //===- Inspect.cpp - Literals of a program --------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/program/Inspect.h"
 #include "shared/LineMarker.h"

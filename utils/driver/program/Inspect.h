@@ -1,4 +1,5 @@
 //===- Inspect.h - Literals of a program ------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Testers try the literals of a program as inputs. This dictionary is only a
 // search heuristic, so a lexical scan suffices. Facts on which a proof depends

@@ -1,4 +1,5 @@
 //===- InstrumentedProgram.cpp - The transformed program ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/program/InstrumentedProgram.h"
 #include "automaton/Liveness.h"

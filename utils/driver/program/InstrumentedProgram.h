@@ -1,4 +1,5 @@
 //===- InstrumentedProgram.h - The transformed program ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Runs the plugin on the user's program, and keeps the result together with
 // the plugin's report and options, so that variants of it can be generated.

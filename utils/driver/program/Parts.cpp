@@ -1,4 +1,5 @@
 //===- Parts.cpp - One program for each part of a property ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Some engines check each automaton separately in a fraction of the time that
 // they need for all of them in one program.

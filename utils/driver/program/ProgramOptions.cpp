@@ -1,4 +1,5 @@
 //===- ProgramOptions.cpp - The user's program and its options ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/program/ProgramOptions.h"
 #include "driver/execution/Samples.h"

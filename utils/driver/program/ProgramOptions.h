@@ -1,4 +1,5 @@
 //===- ProgramOptions.h - The user's program and its options ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_PROGRAM_PROGRAMOPTIONS_H
 #define TRANSVER_DRIVER_PROGRAM_PROGRAMOPTIONS_H

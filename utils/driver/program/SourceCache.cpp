@@ -1,4 +1,5 @@
 //===- SourceCache.cpp - The lines of the user's files --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/program/SourceCache.h"
 #include "driver/support/Paths.h"

@@ -1,4 +1,5 @@
 //===- SourceCache.h - The lines of the user's files ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_PROGRAM_SOURCECACHE_H
 #define TRANSVER_DRIVER_PROGRAM_SOURCECACHE_H

@@ -1,4 +1,5 @@
 //===- Task.h - The input of an engine --------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A task has four parts: the program with its facts, the checked property, the
 // user's options, and the input that Engine::prepare() generated for one engine.

@@ -1,4 +1,5 @@
 //===- TaskFile.cpp - Verification tasks of SV-COMP -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/program/TaskFile.h"
 #include "driver/support/Request.h"

@@ -1,4 +1,5 @@
 //===- TaskFile.h - SV-COMP task definitions --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A task definition (format 2.0) names a program, the properties to check, the
 // expected verdicts, and the data model.

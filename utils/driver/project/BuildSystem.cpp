@@ -1,4 +1,5 @@
 //===- BuildSystem.cpp - What a build links and installs ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/project/BuildSystem.h"
 #include "driver/support/Files.h"

@@ -1,4 +1,5 @@
 //===- BuildSystem.h - What a build links and installs ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A compilation database does not say which objects form a library or a program.
 // The files that CMake, Meson and Autoconf generate beside it do, so they are read

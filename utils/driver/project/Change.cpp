@@ -1,4 +1,5 @@
 //===- Change.cpp - What a pull request or a commit changes ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/project/Change.h"
 #include "driver/execution/Samples.h"

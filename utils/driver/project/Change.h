@@ -1,4 +1,5 @@
 //===- Change.h - What a pull request or a commit changes -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A change is the difference between a base commit and either the work tree or
 // git's index. A version that is not in the work tree becomes a snapshot: its

@@ -1,4 +1,5 @@
 //===- Project.cpp - The units of a project and their roles ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/project/Project.h"
 #include "driver/execution/Samples.h"

@@ -1,4 +1,5 @@
 //===- Project.h - The units of a project and their roles -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A build compiles more than what its maintainers want checked: tests, examples,
 // other projects' code, and the same file for a static and a shared library. It

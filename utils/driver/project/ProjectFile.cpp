@@ -1,4 +1,5 @@
 //===- ProjectFile.cpp - The rules in `.transver` -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/project/ProjectFile.h"
 #include "llvm/ADT/StringSwitch.h"

@@ -1,4 +1,5 @@
 //===- ProjectFile.h - The rules in `.transver` -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each line of the file is a comment or one of:
 //

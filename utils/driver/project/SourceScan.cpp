@@ -1,4 +1,5 @@
 //===- SourceScan.cpp - Quick looks at source text ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/project/SourceScan.h"
 #include "harness/api/Names.h"

@@ -1,4 +1,5 @@
 //===- SourceScan.h - Quick looks at source text ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // These functions read code that the build does not compile, or that would take
 // too long to parse. They do not preprocess, so their results are guesses that a

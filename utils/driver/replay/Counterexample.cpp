@@ -1,4 +1,5 @@
 //===- Counterexample.cpp - Counterexamples in source terms ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/replay/Counterexample.h"
 #include "driver/program/InstrumentedProgram.h"

@@ -1,4 +1,5 @@
 //===- Counterexample.h - Counterexamples in source terms -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A counterexample lists the inputs in order, each with the location that read
 // it, followed by the violating operation. Nondeterministic choices of the

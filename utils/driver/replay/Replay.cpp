@@ -1,4 +1,5 @@
 //===- Replay.cpp - Replaying alarms natively -----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/replay/Replay.h"
 #include "driver/adapters/EngineError.h"

@@ -1,4 +1,5 @@
 //===- Replay.h - Replaying alarms natively ---------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An alarm is a list of inputs. The instrumented program is compiled and run
 // with them (runtime/replay/transver_rt.c). The alarm is confirmed if the

@@ -1,4 +1,5 @@
 //===- Reproducer.cpp - Reproducing a violation without TransVer ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/replay/Reproducer.h"
 #include "driver/adapters/Native.h"

@@ -1,4 +1,5 @@
 //===- Reproducer.h - Reproducing a violation without TransVer --*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_REPLAY_REPRODUCER_H
 #define TRANSVER_DRIVER_REPLAY_REPRODUCER_H

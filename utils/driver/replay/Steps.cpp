@@ -1,4 +1,5 @@
 //===- Steps.cpp - A violation step by step -------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/replay/Steps.h"
 #include "driver/support/StringUtils.h"

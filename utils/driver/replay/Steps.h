@@ -1,4 +1,5 @@
 //===- Steps.h - The steps of a counterexample ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Prepares a trace for the HTML report and for SARIF. Each step is a JSON
 // object as written by runtime/replay/steps.h, merged with the inputs and the

@@ -1,4 +1,5 @@
 //===- Trace.cpp - Replay with an execution trace -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/replay/Trace.h"
 #include "driver/support/Files.h"

@@ -1,4 +1,5 @@
 //===- Trace.h - Replay with an execution trace -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_REPLAY_TRACE_H
 #define TRANSVER_DRIVER_REPLAY_TRACE_H

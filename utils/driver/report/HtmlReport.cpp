@@ -1,4 +1,5 @@
 //===- HtmlReport.cpp - The HTML report -----------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/report/HtmlReport.h"
 #include "automaton/Parser.h"

@@ -1,4 +1,5 @@
 //===- HtmlReport.h - The HTML report ---------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `check --report html` writes a self-contained HTML file with the verdict and
 // its assumptions, the source with the instrumentation inline, the control-flow

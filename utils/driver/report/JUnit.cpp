@@ -1,4 +1,5 @@
 //===- JUnit.cpp - Results as JUnit XML -----------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/report/Reports.h"
 #include "llvm/Support/FormatVariadic.h"

@@ -1,4 +1,5 @@
 //===- Json.cpp - Results as JSON -----------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/report/LoopReport.h"
 #include "driver/report/NextStep.h"

@@ -1,4 +1,5 @@
 //===- LoopReport.cpp - The results of loops ------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/report/LoopReport.h"
 #include "driver/program/SourceCache.h"

@@ -1,4 +1,5 @@
 //===- LoopReport.h - The results of loops ----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_REPORT_LOOPREPORT_H
 #define TRANSVER_DRIVER_REPORT_LOOPREPORT_H

@@ -1,4 +1,5 @@
 //===- NextStep.cpp - Advice for unknown results --------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/report/NextStep.h"
 #include "automaton/Liveness.h"

@@ -1,4 +1,5 @@
 //===- NextStep.h - Advice for unknown results ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_REPORT_NEXTSTEP_H
 #define TRANSVER_DRIVER_REPORT_NEXTSTEP_H

@@ -1,4 +1,5 @@
 //===- RegressionTest.cpp - Regression tests from violations --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/report/RegressionTest.h"
 #include "driver/execution/Sanitizers.h"

@@ -1,4 +1,5 @@
 //===- RegressionTest.h - Regression tests from violations ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `check --write-test FILE` writes a C file that includes the program and
 // supplies the counterexample's inputs. Until the bug is fixed, the test ends

@@ -1,4 +1,5 @@
 //===- Reports.cpp - Results in files -------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/report/Reports.h"
 #include "driver/program/ExcludedExecutions.h"

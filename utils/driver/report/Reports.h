@@ -1,4 +1,5 @@
 //===- Reports.h - Results in files -----------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // JSON serves scripts, SARIF code scanning and editors, and JUnit XML test
 // dashboards. All are functions of the same records (result/Result.h).

@@ -1,4 +1,5 @@
 //===- Sarif.cpp - Verdicts for code scanning and editors -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/Models.h"
 #include "driver/program/SourceCache.h"

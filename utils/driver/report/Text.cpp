@@ -1,4 +1,5 @@
 //===- Text.cpp - Results on the terminal ---------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/report/Text.h"
 #include "driver/portfolio/Verdict.h"

@@ -1,4 +1,5 @@
 //===- Text.h - Results on the terminal -------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_REPORT_TEXT_H
 #define TRANSVER_DRIVER_REPORT_TEXT_H

@@ -1,4 +1,5 @@
 //===- WovenSource.cpp - Finding the instrumented lines -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/report/WovenSource.h"
 #include "driver/support/StringUtils.h"

@@ -1,4 +1,5 @@
 //===- WovenSource.h - Finding the instrumented lines -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Line markers map an instrumented program to the user's files. Comparing it
 // line by line with the same program transformed without automata reveals the

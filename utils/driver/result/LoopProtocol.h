@@ -1,4 +1,5 @@
 //===- LoopProtocol.h - Questions and results about loops -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `transver-precond --loops REQUEST ANSWER` reads a LoopRequest and writes a vector
 // of FunctionTermination. utils/engines/precond/loops/Termination.h explains how.

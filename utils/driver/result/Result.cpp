@@ -1,4 +1,5 @@
 //===- Result.cpp - The outcome of a check --------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/result/Result.h"
 #include "driver/support/Limits.h"

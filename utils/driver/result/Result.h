@@ -1,4 +1,5 @@
 //===- Result.h - The outcome of a check ------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A target is a program or a function. Each target and property has one
 // PropertyResult, whichever engine produced it. It holds a proof, violations, or

@@ -1,4 +1,5 @@
 //===- Arguments.cpp - Command-line parsing -------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Arguments.h"
 #include "llvm/ADT/STLExtras.h"

@@ -1,4 +1,5 @@
 //===- Arguments.h - Command-line parsing -----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Splits the arguments of `transver COMMAND` into options, files and, after
 // `--`, Clang flags. An unknown option is an error that suggests the closest

@@ -1,4 +1,5 @@
 //===- Cache.cpp - Results kept between runs ------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Cache.h"
 #include "automaton/Embedded.h"

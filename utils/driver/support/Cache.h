@@ -1,4 +1,5 @@
 //===- Cache.h - Results kept between runs ----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The cache maps keys to bytes, below $XDG_CACHE_HOME/transver. Threads
 // and processes share it without locks: an entry is written under another name

@@ -1,4 +1,5 @@
 //===- Clang.cpp - Running clang with the plugin --------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Clang.h"
 #include "transver/Config.h"

@@ -1,4 +1,5 @@
 //===- Clang.h - Running clang with the plugin ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_SUPPORT_CLANG_H
 #define TRANSVER_DRIVER_SUPPORT_CLANG_H

@@ -1,4 +1,5 @@
 //===- CompileCache.cpp - Compiling a unit only once ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/CompileCache.h"
 #include "driver/support/Cache.h"

@@ -1,4 +1,5 @@
 //===- CompileCache.h - Compiling a unit only once --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Works like ccache's direct mode. A command maps to a manifest, which lists the
 // files that it read last time and its include path. The command and the contents

@@ -1,4 +1,5 @@
 //===- CompileCommands.cpp - Compilation databases ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Clang.h"

@@ -1,4 +1,5 @@
 //===- CompileCommands.h - Compilation databases ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A compilation database (compile_commands.json, written by CMake, Meson or
 // Bear) lists the command for each file of a build. Only the flags that affect

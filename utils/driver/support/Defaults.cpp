@@ -1,4 +1,5 @@
 //===- Defaults.cpp - Properties checked by default -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Defaults.h"
 #include "automaton/Parser.h"

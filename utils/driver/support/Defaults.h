@@ -1,4 +1,5 @@
 //===- Defaults.h - Properties checked by default ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_SUPPORT_DEFAULTS_H
 #define TRANSVER_DRIVER_SUPPORT_DEFAULTS_H

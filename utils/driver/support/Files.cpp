@@ -1,4 +1,5 @@
 //===- Files.cpp - File utilities -----------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Files.h"
 #include "driver/support/Paths.h"

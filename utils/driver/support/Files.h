@@ -1,4 +1,5 @@
 //===- Files.h - File utilities ---------------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_SUPPORT_FILES_H
 #define TRANSVER_DRIVER_SUPPORT_FILES_H

@@ -1,4 +1,5 @@
 //===- Limits.cpp - Parsing resource limits -------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Limits.h"
 #include "llvm/Support/Format.h"

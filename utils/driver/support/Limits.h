@@ -1,4 +1,5 @@
 //===- Limits.h - Parsing resource limits -----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_SUPPORT_LIMITS_H
 #define TRANSVER_DRIVER_SUPPORT_LIMITS_H

@@ -1,4 +1,5 @@
 //===- Messages.cpp - Error messages --------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Messages.h"
 #include "llvm/Support/raw_ostream.h"

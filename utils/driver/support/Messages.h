@@ -1,4 +1,5 @@
 //===- Messages.h - Error messages ------------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_SUPPORT_MESSAGES_H
 #define TRANSVER_DRIVER_SUPPORT_MESSAGES_H

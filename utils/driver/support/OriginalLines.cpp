@@ -1,4 +1,5 @@
 //===- OriginalLines.cpp - Mapping lines to source locations --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/OriginalLines.h"
 #include "shared/LineMarker.h"

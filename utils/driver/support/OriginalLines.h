@@ -1,4 +1,5 @@
 //===- OriginalLines.h - Mapping lines to source locations ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Tools differ in how they print the paths from line markers: relative or
 // absolute, with or without symbolic links. They are therefore given

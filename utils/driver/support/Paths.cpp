@@ -1,4 +1,5 @@
 //===- Paths.cpp - Paths and directories ----------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Paths.h"
 #include "llvm/Support/FileSystem.h"

@@ -1,4 +1,5 @@
 //===- Paths.h - Paths and directories --------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // These functions treat an error like a missing file.
 //

@@ -1,4 +1,5 @@
 //===- Process.cpp - Running other programs -------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Process.h"
 #include "driver/support/Request.h"

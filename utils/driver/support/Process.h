@@ -1,4 +1,5 @@
 //===- Process.h - Running other programs -----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An engine may hang, crash, exhaust memory, or start other processes. Each
 // therefore runs with resource limits in its own process group, and the whole

@@ -1,4 +1,5 @@
 //===- Property.cpp - Resolving property names and files ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Property.h"
 #include "automaton/Embedded.h"

@@ -1,4 +1,5 @@
 //===- Property.h - Resolving property names and files ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `--property` takes a property name or an SV-COMP property file, whose
 // formulas are looked up in the automata's PROPERTY declarations.

@@ -1,4 +1,5 @@
 //===- Request.cpp - What the user asks for -------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Request.h"
 #include "llvm/ADT/StringSwitch.h"

@@ -1,4 +1,5 @@
 //===- Request.h - What the user asks for -----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The command line is parsed and validated once (commands/ParseRequest.cpp).
 // Everything below the commands sees only a CheckRequest, or the part of it that

@@ -1,4 +1,5 @@
 //===- Serialize.h - Records as JSON ----------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Requests and results travel to child processes, work units and caches in one
 // private format. A record lists its fields once, for reading and for writing:

@@ -1,4 +1,5 @@
 //===- Status.cpp - Exit statuses of the checking commands ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Status.h"
 #include "driver/support/Files.h"

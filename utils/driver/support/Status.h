@@ -1,4 +1,5 @@
 //===- Status.h - Exit statuses of the checking commands --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_SUPPORT_STATUS_H
 #define TRANSVER_DRIVER_SUPPORT_STATUS_H

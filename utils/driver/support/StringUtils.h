@@ -1,4 +1,5 @@
 //===- StringUtils.h - String and JSON helpers ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_SUPPORT_STRINGUTILS_H
 #define TRANSVER_DRIVER_SUPPORT_STRINGUTILS_H

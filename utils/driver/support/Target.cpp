@@ -1,4 +1,5 @@
 //===- Target.cpp - The target that compiler flags select -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Target.h"
 #include "driver/support/Paths.h"

@@ -1,4 +1,5 @@
 //===- Target.h - The target that compiler flags select ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_DRIVER_SUPPORT_TARGET_H
 #define TRANSVER_DRIVER_SUPPORT_TARGET_H

@@ -1,4 +1,5 @@
 //===- Terminal.cpp - The status line and colored diagnostics -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Terminal.h"
 #include "driver/support/Paths.h"

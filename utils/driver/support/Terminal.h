@@ -1,4 +1,5 @@
 //===- Terminal.h - The status line and colored diagnostics -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // While `check` works, the last line of a terminal shows what is running. Each
 // piece of work announces itself with an Activity, and a thread redraws the

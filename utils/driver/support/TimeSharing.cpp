@@ -1,4 +1,5 @@
 //===- TimeSharing.cpp - Fair turns on a few cores ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/TimeSharing.h"
 #include "driver/support/Paths.h"

@@ -1,4 +1,5 @@
 //===- TimeSharing.h - Fair turns on a few cores ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A fuzzer never ends by itself, and a verifier may not. If engines queued for a
 // free job, they would starve each other. So all start at once, and `-j` suspends

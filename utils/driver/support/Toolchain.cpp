@@ -1,4 +1,5 @@
 //===- Toolchain.cpp - Imitating a build's compiler -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Toolchain.h"
 #include "driver/support/Cache.h"

@@ -1,4 +1,5 @@
 //===- Toolchain.h - Imitating a build's compiler ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A compiler's defaults, such as its target, headers and enum size, do not show
 // in its command line. Like clangd's --query-driver, this component runs the

@@ -1,4 +1,5 @@
 //===- Formats.h - Writing witnesses ----------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Validators prefer YAML (format 2.0, or 2.1 for termination). It requires a
 // target statement, however, and some violations have none. GraphML (format

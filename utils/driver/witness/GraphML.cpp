@@ -1,4 +1,5 @@
 //===- GraphML.cpp - Witnesses in the format 1.0 --------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/witness/Formats.h"
 #include "transver/Config.h"

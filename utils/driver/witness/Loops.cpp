@@ -1,4 +1,5 @@
 //===- Loops.cpp - Transition invariants of nested loops ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/witness/Loops.h"
 #include "driver/witness/UserText.h"

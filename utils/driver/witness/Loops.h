@@ -1,4 +1,5 @@
 //===- Loops.h - Transition invariants of nested loops ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The plugin and the engines argue that a loop terminates each time it is
 // entered. But `\at(j, AnyPrev)` is j at *any* earlier visit, so an inner

@@ -1,4 +1,5 @@
 //===- Read.cpp - Reading SV-COMP witnesses -------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Files.h"
 #include "driver/support/OriginalLines.h"

@@ -1,4 +1,5 @@
 //===- Run.cpp - Mapping an execution to waypoints ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A validator matches a waypoint the first time it reaches its location, so a
 // witness must list either all returns of a call or none. Omitting a call only

@@ -1,4 +1,5 @@
 //===- UserText.cpp - Lexical queries on the user's source ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/witness/UserText.h"
 #include "llvm/ADT/StringExtras.h"

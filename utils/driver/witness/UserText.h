@@ -1,4 +1,5 @@
 //===- UserText.h - Lexical queries on the user's source --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Witnesses refer to the original files, for which the driver has no AST. These
 // functions find what witnesses require by scanning the source.

@@ -1,4 +1,5 @@
 //===- Witness.h - Reading SV-COMP witnesses --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A violation witness is a sequence of waypoints that an execution passes. A
 // correctness witness is a set of invariants, possibly empty.

@@ -1,4 +1,5 @@
 //===- YAML.cpp - Witnesses in the formats 2.0 and 2.1 --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "driver/witness/Formats.h"
 #include "driver/witness/UserText.h"

@@ -1,4 +1,5 @@
 //===- Main.cpp - Entry point of the precondition engine ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // `transver check` runs `transver-precond REQUEST.json`;
 // utils/driver/check/Modular.h describes the protocol. The modules are loaded

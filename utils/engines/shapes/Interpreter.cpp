@@ -1,4 +1,5 @@
 //===- Interpreter.cpp - Fixpoint iteration over sets of states -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/Interpreter.h"
 #include "engines/shapes/LocalHeap.h"

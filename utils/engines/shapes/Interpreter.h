@@ -1,4 +1,5 @@
 //===- Interpreter.h - Fixpoint iteration over sets of states ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Propagates sets of states along the edges of a function's CFA. Where many
 // states meet, those of the same shape are joined. At a loop head, states are

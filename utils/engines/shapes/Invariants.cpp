@@ -1,4 +1,5 @@
 //===- Invariants.cpp - Export of loop invariants as C --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/Invariants.h"
 #include "shared/code/Code.h"

@@ -1,4 +1,5 @@
 //===- Invariants.h - Export of loop invariants as C ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The states computed for a loop head cover every execution that reaches it.
 // Their heap part cannot be expressed in C, but their projections onto the

@@ -1,4 +1,5 @@
 //===- LocalHeap.cpp - Local heaps for recursive calls --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/LocalHeap.h"
 #include "engines/shapes/abstraction/Fold.h"

@@ -1,4 +1,5 @@
 //===- LocalHeap.h - Local heaps for recursive calls ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A recursive function is not inlined. It is analyzed once for each shape of
 // the memory that it can reach, its *local heap*. The result is then combined

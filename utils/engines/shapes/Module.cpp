@@ -1,4 +1,5 @@
 //===- Module.cpp - The entry point of the shape analysis -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/threads/Modular.h"
 #include "frontend/Job.h"

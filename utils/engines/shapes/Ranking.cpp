@@ -1,4 +1,5 @@
 //===- Ranking.cpp - Termination by ranking functions ---------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/Ranking.h"
 #include "shared/code/Code.h"

@@ -1,4 +1,5 @@
 //===- Ranking.h - Termination by ranking functions -------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A *measure* is a bounded integer function of the state: an integer variable
 // or member, the distance from a pointer to the end of its array, or the number

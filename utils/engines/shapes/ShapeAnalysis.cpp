@@ -1,4 +1,5 @@
 //===- ShapeAnalysis.cpp - Whole-program shape analysis -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/ShapeAnalysis.h"
 #include "engines/shapes/Interpreter.h"

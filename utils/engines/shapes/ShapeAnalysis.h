@@ -1,4 +1,5 @@
 //===- ShapeAnalysis.h - Whole-program shape analysis -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Proves the absence of run-time errors in programs with unbounded lists,
 // trees, strings and arrays. The technique is abstract interpretation (Cousot

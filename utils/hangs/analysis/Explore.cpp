@@ -1,4 +1,5 @@
 //===- Explore.cpp - Showing that a cycle repeats forever -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/analysis/Explore.h"
 #include "hangs/machine/Library.h"

@@ -1,4 +1,5 @@
 //===- Explore.h - Showing that a cycle repeats forever ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Two visits of a loop's head differ in some bytes: counters, growing buffers,
 // dead values. Make these unknown, and execute the cycle again, on both sides

@@ -1,4 +1,5 @@
 //===- Loop.cpp - Deciding whether a running loop is stuck ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/analysis/Loop.h"
 #include "hangs/analysis/Outside.h"

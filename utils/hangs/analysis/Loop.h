@@ -1,4 +1,5 @@
 //===- Loop.h - Deciding whether a running loop is stuck --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_HANGS_ANALYSIS_LOOP_H
 #define TRANSVER_HANGS_ANALYSIS_LOOP_H

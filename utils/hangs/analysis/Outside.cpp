@@ -1,4 +1,5 @@
 //===- Outside.cpp - What else can end a cycle ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/analysis/Outside.h"
 #include "hangs/machine/Library.h"

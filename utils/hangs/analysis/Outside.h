@@ -1,4 +1,5 @@
 //===- Outside.h - What else can end a cycle --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Waiting is not hanging. A cycle that repeats by itself may still be ended by
 // another thread, a signal handler, another process, or a lack of resources.

@@ -1,4 +1,5 @@
 //===- Recursion.cpp - Explaining an exhausted stack ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/analysis/Recursion.h"
 #include "hangs/analysis/Outside.h"

@@ -1,4 +1,5 @@
 //===- Recursion.h - Explaining an exhausted stack --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The emulation continues past the overflow, on a larger stack. A recursion is
 // then treated like a loop whose head is a call: after each cycle, the new

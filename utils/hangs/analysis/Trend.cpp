@@ -1,4 +1,5 @@
 //===- Trend.cpp - Observing whether a loop makes progress ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/analysis/Trend.h"
 #include "hangs/machine/Library.h"

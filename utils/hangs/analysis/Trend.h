@@ -1,4 +1,5 @@
 //===- Trend.h - Observing whether a loop makes progress --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A heuristic for warnings. It watches a few dozen iterations, and sees
 // progress if their paths vary, if they read new memory or input, or if the

@@ -1,4 +1,5 @@
 //===- Decoder.cpp - Decoding x86 instructions ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/machine/Decoder.h"
 #include "hangs/machine/Process.h"

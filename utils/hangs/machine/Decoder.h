@@ -1,4 +1,5 @@
 //===- Decoder.h - Decoding x86 instructions --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The analyzer has no semantics of its own for arithmetic. LLVM's tables say
 // which registers an instruction reads and writes, and the processor computes

@@ -1,4 +1,5 @@
 //===- Library.cpp - Models of system calls and of some functions ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/machine/Library.h"
 #include "llvm/ADT/StringExtras.h"

@@ -1,4 +1,5 @@
 //===- Library.h - Models of system calls and of some functions -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Libraries are emulated like any other code. A function has a model only if
 // its own state would hide a repetition (allocators, output buffers, sanitizers

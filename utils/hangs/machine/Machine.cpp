@@ -1,4 +1,5 @@
 //===- Machine.cpp - Emulating the examined thread ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/machine/Machine.h"
 #include "hangs/machine/Library.h"

@@ -1,4 +1,5 @@
 //===- Machine.h - Emulating the examined thread ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Executes machine code on an abstract state (State.h), without any effect on
 // the process. A step overapproximates the instruction: a result is unknown if

@@ -1,4 +1,5 @@
 //===- Memory.cpp - The memory that all states have in common -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/machine/Memory.h"
 

@@ -1,4 +1,5 @@
 //===- Memory.h - The memory that all states have in common -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Pages are read from the process on first use. New allocations come from an
 // unused part of its address space. They always get the lowest free block of

@@ -1,4 +1,5 @@
 //===- Process.cpp - A read-only view of the examined process -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/machine/Process.h"
 #include "llvm/ADT/StringExtras.h"

@@ -1,4 +1,5 @@
 //===- Process.h - A read-only view of the examined process -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The examined thread is suspended. The analyzer's working directory is the
 // entry in /proc of a helper that shares the program's memory and open files

@@ -1,4 +1,5 @@
 //===- State.h - Abstract states of a process -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A state gives each byte of the registers and of memory a value and a label.
 // If the label is not Known, the state stands for all values of that byte, and

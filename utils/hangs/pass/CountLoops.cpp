@@ -1,4 +1,5 @@
 //===- CountLoops.cpp - The hang detector's instrumentation ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An LLVM pass plugin for x86 that gives each loop a counter
 // (runtime/hangs/hangs.h), and adds the markers of Markers.h. It runs after the

@@ -1,4 +1,5 @@
 //===- Markers.h - What the pass leaves in machine code ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The analyzer reads machine code, in which loops and volatile accesses are no
 // longer visible. The pass marks them with instructions that no compiler emits

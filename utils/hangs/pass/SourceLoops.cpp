@@ -1,4 +1,5 @@
 //===- SourceLoops.cpp - Mapping optimized loops to the source ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/pass/SourceLoops.h"
 #include "llvm/ADT/DepthFirstIterator.h"

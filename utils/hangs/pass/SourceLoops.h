@@ -1,4 +1,5 @@
 //===- SourceLoops.h - Mapping optimized loops to the source ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The optimizer drops the metadata of some loops, and merges others that are
 // nested. So the loops are recorded before it runs.

@@ -1,4 +1,5 @@
 //===- DebugInfo.cpp - Source lines and variables -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/report/DebugInfo.h"
 #include "llvm/ADT/StringExtras.h"

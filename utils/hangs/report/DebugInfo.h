@@ -1,4 +1,5 @@
 //===- DebugInfo.h - Source lines and variables -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Reads DWARF, only for reports. What is missing or too complex is left out.
 //

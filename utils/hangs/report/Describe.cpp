@@ -1,4 +1,5 @@
 //===- Describe.cpp - Explaining a result in source terms -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/report/Describe.h"
 #include "hangs/machine/Library.h"

@@ -1,4 +1,5 @@
 //===- Describe.h - Explaining a result in source terms ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_HANGS_REPORT_DESCRIBE_H
 #define TRANSVER_HANGS_REPORT_DESCRIBE_H

@@ -1,4 +1,5 @@
 //===- Callbacks.cpp - Functions that a harness passes to a library -------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/api/Callbacks.h"
 #include "harness/api/Names.h"

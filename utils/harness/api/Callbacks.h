@@ -1,4 +1,5 @@
 //===- Callbacks.h - Functions that a harness passes to a library -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A callback must be consistent, or the library is not to blame: comparisons
 // are a total order, equal elements have equal hashes, and allocators allocate.

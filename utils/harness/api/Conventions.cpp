@@ -1,4 +1,5 @@
 //===- Conventions.cpp - What a function expects of its arguments ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/api/Conventions.h"
 #include "harness/api/Names.h"

@@ -1,4 +1,5 @@
 //===- Conventions.h - What a function expects of its arguments -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Guesses the role of each parameter from its type, its name and its uses.
 // These roles are the only preconditions that a harness keeps, besides stated

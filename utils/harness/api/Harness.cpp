@@ -1,4 +1,5 @@
 //===- Harness.cpp - Queries and C output for a harness -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/api/Harness.h"
 #include "llvm/ADT/StringExtras.h"

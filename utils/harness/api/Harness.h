@@ -1,4 +1,5 @@
 //===- Harness.h - A test harness for a library -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A harness calls a library as its users do: it constructs objects, operates on
 // them and destroys them. It consists of steps, usually one per public

@@ -1,4 +1,5 @@
 //===- Interface.cpp - Facts about a library's functions ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/api/Interface.h"
 #include "harness/api/Names.h"

@@ -1,4 +1,5 @@
 //===- Interface.h - Facts about a library's functions ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A harness is generated in three stages:
 //

@@ -1,4 +1,5 @@
 //===- Names.cpp - Reading identifiers ------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/api/Names.h"
 #include "llvm/ADT/StringExtras.h"

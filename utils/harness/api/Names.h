@@ -1,4 +1,5 @@
 //===- Names.h - Reading identifiers ----------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // C has no way to declare that a parameter is a length or a function is a
 // destructor, but their names usually say so.

@@ -1,4 +1,5 @@
 //===- Overrides.cpp - The user's corrections to conventions --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/api/Overrides.h"
 #include "harness/api/Names.h"

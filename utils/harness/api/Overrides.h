@@ -1,4 +1,5 @@
 //===- Overrides.h - The user's corrections to guessed conventions -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each line `harness RULE` of the file `.transver` is one of:
 //

@@ -1,4 +1,5 @@
 //===- Parameters.cpp - What a parameter stands for -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/api/Parameters.h"
 #include "harness/api/Names.h"

@@ -1,4 +1,5 @@
 //===- Parameters.h - What a parameter stands for ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The only word lists for lengths, indices and end pointers. The harness
 // generator also sees how a parameter is used, and so accepts a weak hint. The

@@ -1,4 +1,5 @@
 //===- PlanHarness.cpp - Choosing the steps of a harness ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/api/Harness.h"
 #include "harness/api/Names.h"

@@ -1,4 +1,5 @@
 //===- PublicInterface.cpp - What a library's users can see ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/api/PublicInterface.h"
 #include "harness/api/Names.h"

@@ -1,4 +1,5 @@
 //===- PublicInterface.h - What a library's users can see -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A function is public if a public header declares it. Headers are judged by
 // their paths: those that the build installs or that are under `include/` if

@@ -1,4 +1,5 @@
 //===- StepBuilder.cpp - From conventions to C code -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/api/StepBuilder.h"
 #include "harness/api/Callbacks.h"

@@ -1,4 +1,5 @@
 //===- StepBuilder.h - From conventions to C code ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Turns the role of each parameter into the draws that produce its argument.
 //

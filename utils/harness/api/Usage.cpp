@@ -1,4 +1,5 @@
 //===- Usage.cpp - How a project calls its own library --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "harness/api/Usage.h"
 #include "harness/api/Names.h"

@@ -1,4 +1,5 @@
 //===- Usage.h - How a project calls its own library ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Tests and examples show legal orders of calls and legal arguments, as in UTopia
 // (Jeong et al., IEEE S&P 2023). Their sequences are seeds for the fuzzer. What

@@ -1,4 +1,5 @@
 //===- Alignment.cpp - ALIGNMENT and ALIGNED ------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/PointerAlignment.h"
 #include "weave/write/Firing.h"

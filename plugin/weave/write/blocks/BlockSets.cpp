@@ -1,4 +1,5 @@
 //===- BlockSets.cpp - ADD, REMOVE, KEEP, HAS, WITHIN and LOST ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Blocks.h"
 #include "weave/write/Explain.h"

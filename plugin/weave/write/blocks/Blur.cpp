@@ -1,4 +1,5 @@
 //===- Blur.cpp - BLUR ----------------------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "shared/code/Fixed.h"
 #include "weave/write/Firing.h"

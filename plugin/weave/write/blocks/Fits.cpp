@@ -1,4 +1,5 @@
 //===- Fits.cpp - FITS ----------------------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/Convert.h"
 #include "weave/unit/SiteText.h"

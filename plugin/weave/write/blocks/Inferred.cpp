@@ -1,4 +1,5 @@
 //===- Inferred.cpp - Assertions of inferred facts ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/StackUsage.h"
 #include "support/Convert.h"

@@ -1,4 +1,5 @@
 //===- Nondet.cpp - NONDET and BELOW --------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Shadows.h"
 #include "weave/write/Monitor.h"

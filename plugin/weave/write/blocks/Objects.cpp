@@ -1,4 +1,5 @@
 //===- Objects.cpp - ADDRESS, SIZE, BASE, INBOUNDS, ROOM, ASSIGNED --------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // These building blocks describe the memory of an lvalue: its address and size,
 // its base pointer, and the remaining capacity of the variable that contains

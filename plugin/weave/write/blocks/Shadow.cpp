@@ -1,4 +1,5 @@
 //===- Shadow.cpp - SAVE and DIFFERS --------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/Instance.h"
 #include "weave/write/Firing.h"

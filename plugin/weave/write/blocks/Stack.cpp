@@ -1,4 +1,5 @@
 //===- Stack.cpp - FRAME_SIZE and STACK_LIMIT -----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A proof needs an upper bound on the stack, and a report a lower bound. Output
 // for verifiers therefore uses the former, and monitors and replays the latter.

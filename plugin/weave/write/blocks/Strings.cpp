@@ -1,4 +1,5 @@
 //===- Strings.cpp - STRLEN and WCSLEN ------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/Firing.h"
 

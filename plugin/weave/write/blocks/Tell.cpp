@@ -1,4 +1,5 @@
 //===- Tell.cpp - TELL ----------------------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/SiteText.h"
 #include "weave/write/Explain.h"

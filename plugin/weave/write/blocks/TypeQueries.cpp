@@ -1,4 +1,5 @@
 //===- TypeQueries.cpp - MAX, MIN, WIDTH, LENGTH and MEMBER ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/StaticProof.h"
 #include "weave/write/Firing.h"

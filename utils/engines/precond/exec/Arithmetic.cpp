@@ -1,4 +1,5 @@
 //===- Arithmetic.cpp - Semantics of integer instructions -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/exec/Arithmetic.h"
 #include "engines/precond/memory/Memory.h"

@@ -1,4 +1,5 @@
 //===- Arithmetic.h - Semantics of integer instructions ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Symbolic execution and loop slices share these functions. Results wrap around;
 // undefined behavior is the caller's concern.

@@ -1,4 +1,5 @@
 //===- Calls.cpp - Function calls and the entry function ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/exec/Conventions.h"
 #include "engines/precond/exec/Frame.h"

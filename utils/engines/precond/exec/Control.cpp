@@ -1,4 +1,5 @@
 //===- Control.cpp - Branches and state merging ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/exec/Frame.h"
 #include "llvm/IR/IntrinsicInst.h"

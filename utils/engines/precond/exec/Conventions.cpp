@@ -1,4 +1,5 @@
 //===- Conventions.cpp - What functions rely on without saying ------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/exec/Conventions.h"
 #include "engines/precond/memory/TermPrinter.h"

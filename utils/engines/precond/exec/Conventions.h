@@ -1,4 +1,5 @@
 //===- Conventions.h - What functions rely on without saying ----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The proof of a function assumes that each non-null pointer that it receives
 // points to a live, initialized object. That is justified only if the other

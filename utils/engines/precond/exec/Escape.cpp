@@ -1,4 +1,5 @@
 //===- Escape.cpp - Objects that are passed to unknown functions ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/exec/Conventions.h"
 #include "engines/precond/memory/TermPrinter.h"

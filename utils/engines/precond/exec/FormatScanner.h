@@ -1,4 +1,5 @@
 //===- FormatScanner.h - printf and scanf conversions -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // This program does not link Clang, so it cannot use plugin/support/Formats.h.
 // It supports a subset of the ISO C conversions. The unit tests check both

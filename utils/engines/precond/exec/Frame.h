@@ -1,4 +1,5 @@
 //===- Frame.h - Symbolic execution of one call -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each basic block is executed once, in reverse post-order, after merging the
 // states of its incoming edges. A loop is treated as a single block

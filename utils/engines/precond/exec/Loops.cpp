@@ -1,4 +1,5 @@
 //===- Loops.cpp - Abstraction of loops by one arbitrary iteration --------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Everything that the loop modifies is havocked at the header, and one
 // iteration is executed. The modified set starts as a guess; if the iteration

@@ -1,4 +1,5 @@
 //===- Operations.cpp - Semantics of non-branching instructions -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/exec/Arithmetic.h"
 #include "engines/precond/exec/Conventions.h"

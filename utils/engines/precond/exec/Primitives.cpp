@@ -1,4 +1,5 @@
 //===- Primitives.cpp - Intrinsics and contract primitives ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The primitives are declared and documented in contracts.h and preconditions.c
 // in utils/models/contracts.

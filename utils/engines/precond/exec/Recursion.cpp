@@ -1,4 +1,5 @@
 //===- Recursion.cpp - Inductive summaries of recursive calls -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/exec/Recursion.h"
 #include "engines/precond/exec/Frame.h"

@@ -1,4 +1,5 @@
 //===- Recursion.h - Inductive summaries of recursive calls -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A function that frees a tree has the same precondition at every node:
 // `drop(t)` requires an allocation at t and, on disjoint memory, the

@@ -1,4 +1,5 @@
 //===- ReturnState.cpp - What a function hands to its caller --------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // One walk visits the result and every object that outlives the call. Each
 // pointer on the way must lead to a live, whole and initialized object.

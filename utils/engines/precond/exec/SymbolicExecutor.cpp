@@ -1,4 +1,5 @@
 //===- SymbolicExecutor.cpp - State of symbolic execution -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/exec/SymbolicExecutor.h"
 #include "engines/precond/exec/Conventions.h"

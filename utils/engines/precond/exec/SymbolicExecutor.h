@@ -1,4 +1,5 @@
 //===- SymbolicExecutor.h - State of symbolic execution ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // SymbolicExecutor holds the current path and the memory, implements the memory
 // operations with their safety checks, and records the trace. Frame (Frame.h)

@@ -1,4 +1,5 @@
 //===- Unroll.cpp - Loop unrolling ----------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/exec/Frame.h"
 

@@ -1,4 +1,5 @@
 //===- Project.cpp - The LLVM modules of a project ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/ir/Project.h"
 #include "llvm/ADT/PostOrderIterator.h"

@@ -1,4 +1,5 @@
 //===- Project.h - The LLVM modules of a project ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each translation unit is unoptimized LLVM IR from Clang. The IR fixes the
 // semantics of C, including bit-fields and unprototyped calls, and its

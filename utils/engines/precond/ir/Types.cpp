@@ -1,4 +1,5 @@
 //===- Types.cpp - C types from debug information -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/ir/Types.h"
 #include "llvm/ADT/DenseSet.h"

@@ -1,4 +1,5 @@
 //===- Types.h - C types from debug information -----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Symbolic execution works with byte offsets. Member names, signedness and
 // pointee types are recovered from the debug information.

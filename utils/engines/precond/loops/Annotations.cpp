@@ -1,4 +1,5 @@
 //===- Annotations.cpp - The user's ranking functions and invariants ------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Annotations.h"
 #include "driver/support/StringUtils.h"

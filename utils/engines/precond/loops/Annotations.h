@@ -1,4 +1,5 @@
 //===- Annotations.h - The user's ranking functions and invariants -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A comment before a loop may hold the ACSL clauses `loop variant EXPRESSION;` and
 // `loop invariant CONDITION;`. As in ACSL, arithmetic does not overflow. An operand

@@ -1,4 +1,5 @@
 //===- Audit.cpp - Testing ranking functions at run time ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Audit.h"
 #include "llvm/IR/CFG.h"

@@ -1,4 +1,5 @@
 //===- Audit.h - Testing ranking functions at run time ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Inserts into each proved loop a call that passes the current values of its ranking
 // function:

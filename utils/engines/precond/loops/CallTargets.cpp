@@ -1,4 +1,5 @@
 //===- CallTargets.cpp - The targets of calls through pointers ------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A field-based call graph (Feldthaus et al., ICSE 2013): all instances of a struct member
 // are one variable. A function whose address goes anywhere else may be the target of every

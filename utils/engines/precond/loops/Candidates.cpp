@@ -1,4 +1,5 @@
 //===- Candidates.cpp - Guessing ranking functions and invariants ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Candidates.h"
 

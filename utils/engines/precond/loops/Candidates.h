@@ -1,4 +1,5 @@
 //===- Candidates.h - Guessing ranking functions and invariants -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Candidates come from the comparisons in a slice and from the steps of its
 // variables. None is trusted. Since all variables have finite types, any term over

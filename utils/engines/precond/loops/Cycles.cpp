@@ -1,4 +1,5 @@
 //===- Cycles.cpp - The loops and recursions of a project -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Cycles.h"
 #include "driver/support/StringUtils.h"

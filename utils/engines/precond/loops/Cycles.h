@@ -1,4 +1,5 @@
 //===- Cycles.h - The loops and recursions of a project ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each strongly connected component of the call graph is one recursion. A function
 // that lies on all its cycles is chosen, and an iteration is a chain of calls that

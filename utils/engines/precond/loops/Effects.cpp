@@ -1,4 +1,5 @@
 //===- Effects.cpp - What an instruction may modify -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Effects.h"
 #include "engines/precond/loops/Library.h"

@@ -1,4 +1,5 @@
 //===- Effects.h - What an instruction may modify ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A flow-insensitive mod analysis of the whole project. It has two answers besides
 // "yes". "No" is sound, and rests only on the identity of variables. "Not by type"

@@ -1,4 +1,5 @@
 //===- Explain.cpp - Why a loop is not proved -----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Explain.h"
 #include "llvm/IR/CFG.h"

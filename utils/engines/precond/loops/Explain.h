@@ -1,4 +1,5 @@
 //===- Explain.h - Why a loop is not proved ---------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The explanation is a model of one iteration in which the loop's variables stay
 // as they are, or else wrap around, or else move both ways. The slice

@@ -1,4 +1,5 @@
 //===- Library.cpp - What loops need to know about library calls ----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Library.h"
 #include "llvm/Analysis/ValueTracking.h"

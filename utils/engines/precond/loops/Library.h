@@ -1,4 +1,5 @@
 //===- Library.h - What loops need to know about library calls --*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_ENGINES_PRECOND_LOOPS_LIBRARY_H
 #define TRANSVER_ENGINES_PRECOND_LOOPS_LIBRARY_H

@@ -1,4 +1,5 @@
 //===- Lists.cpp - Traversals of lists and trees --------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Lists.h"
 

@@ -1,4 +1,5 @@
 //===- Lists.h - Traversals of lists and trees ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The nodes of an acyclic structure can be numbered so that every link leads to a
 // smaller number. A loop that only tests its pointers for equality cannot tell

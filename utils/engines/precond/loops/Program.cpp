@@ -1,4 +1,5 @@
 //===- Program.cpp - A project in SSA form, with source names -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Program.h"
 #include "llvm/Analysis/TargetLibraryInfo.h"

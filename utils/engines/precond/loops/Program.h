@@ -1,4 +1,5 @@
 //===- Program.h - A project in SSA form, with source names -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Slicing follows def-use edges, so variables are promoted to registers. Each read
 // of a variable leaves a no-op cast behind, from which its name and C type are

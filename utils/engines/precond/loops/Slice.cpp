@@ -1,4 +1,5 @@
 //===- Slice.cpp - Control flow and loops of a slice ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Slice.h"
 #include "llvm/IR/CFG.h"

@@ -1,4 +1,5 @@
 //===- Slice.h - One iteration of a loop, as terms --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A slice holds just what the exits of one loop depend on. It is built backward,
 // on demand, along the def-use edges of SSA form. Without its back edges a function

@@ -1,4 +1,5 @@
 //===- SliceCalls.cpp - The calls of a slice ------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Library.h"
 #include "engines/precond/loops/Slice.h"

@@ -1,4 +1,5 @@
 //===- SliceMemory.cpp - The loads and stores of a slice ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Library.h"
 #include "engines/precond/loops/Slice.h"

@@ -1,4 +1,5 @@
 //===- SliceValues.cpp - The values of a slice ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/exec/Arithmetic.h"
 #include "engines/precond/loops/Library.h"

@@ -1,4 +1,5 @@
 //===- Survey.cpp - The termination of all functions of a project ---------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Survey.h"
 #include "driver/support/Cache.h"

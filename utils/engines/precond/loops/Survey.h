@@ -1,4 +1,5 @@
 //===- Survey.h - The termination of all functions of a project -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Loops are proved in small batches, each in a forked process. That contains
 // crashes, frees the terms, and makes the results independent of the number of jobs.

@@ -1,4 +1,5 @@
 //===- Termination.cpp - Does this loop end, if its iterations do? --------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/loops/Termination.h"
 #include "driver/support/StringUtils.h"

@@ -1,4 +1,5 @@
 //===- Termination.h - Does this loop end, if its iterations do? -*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Each loop is its own question. It needs no main(), no harness and no proof of
 // memory safety. The prover tries ever larger slices of the loop (Slice.h), infers

@@ -1,4 +1,5 @@
 //===- InitialMemory.cpp - Objects and their initial contents -------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/memory/Memory.h"
 #include "llvm/Analysis/ConstantFolding.h"

@@ -1,4 +1,5 @@
 //===- Memory.cpp - Symbolic memory as a log of events --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/memory/Memory.h"
 

@@ -1,4 +1,5 @@
 //===- Memory.h - Symbolic memory as a log of events ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Memory is the list of all writes and deallocations, each guarded by its path,
 // so it needs no merging at join points. A read scans the list backward until

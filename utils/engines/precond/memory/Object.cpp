@@ -1,4 +1,5 @@
 //===- Object.cpp - Memory objects and symbolic values --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/memory/Object.h"
 

@@ -1,4 +1,5 @@
 //===- Object.h - Memory objects and symbolic values ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The function is analyzed without a harness. An input pointer gets an object
 // when it is first read, with symbols for its address, capacity and contents

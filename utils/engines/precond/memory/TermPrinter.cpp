@@ -1,4 +1,5 @@
 //===- TermPrinter.cpp - Printing terms in source notation ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/memory/TermPrinter.h"
 #include "llvm/ADT/SetVector.h"

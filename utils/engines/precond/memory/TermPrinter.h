@@ -1,4 +1,5 @@
 //===- TermPrinter.h - Printing terms in source notation --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_ENGINES_PRECOND_MEMORY_TERMPRINTER_H
 #define TRANSVER_ENGINES_PRECOND_MEMORY_TERMPRINTER_H

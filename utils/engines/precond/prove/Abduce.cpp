@@ -1,4 +1,5 @@
 //===- Abduce.cpp - Abduction of preconditions ----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/prove/Abduce.h"
 #include "engines/precond/memory/Object.h"

@@ -1,4 +1,5 @@
 //===- Abduce.h - Abduction of preconditions --------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Infers a precondition under which a check cannot fail. The solver provides a
 // counterexample. In that model every `?:` is resolved and wrap-around is

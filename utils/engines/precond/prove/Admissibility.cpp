@@ -1,4 +1,5 @@
 //===- Admissibility.cpp - Preconditions of public functions --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/prove/Admissibility.h"
 #include "engines/precond/prove/SimplifyPreconditions.h"

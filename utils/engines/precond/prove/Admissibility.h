@@ -1,4 +1,5 @@
 //===- Admissibility.h - Preconditions of public functions ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Nothing checks the callers of a public function, so it may rely only on what
 // its author has stated and on what C programmers provide by convention:

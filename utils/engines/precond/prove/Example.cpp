@@ -1,4 +1,5 @@
 //===- Example.cpp - Test harnesses for failing checks --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/prove/Example.h"
 #include "engines/precond/memory/TermPrinter.h"

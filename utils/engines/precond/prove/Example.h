@@ -1,4 +1,5 @@
 //===- Example.h - Test harnesses for failing checks ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_ENGINES_PRECOND_PROVE_EXAMPLE_H
 #define TRANSVER_ENGINES_PRECOND_PROVE_EXAMPLE_H

@@ -1,4 +1,5 @@
 //===- Faults.cpp - Search for bugs that no caller causes -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/prove/Faults.h"
 #include "engines/precond/prove/Abduce.h"

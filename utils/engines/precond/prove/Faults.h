@@ -1,4 +1,5 @@
 //===- Faults.h - Search for bugs that no caller causes ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Most checks fail only if the caller violates a precondition. A failure is
 // attributed to the function itself if

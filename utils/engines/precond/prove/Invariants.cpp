@@ -1,4 +1,5 @@
 //===- Invariants.cpp - Loop invariants and termination -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/prove/Invariants.h"
 #include "engines/precond/prove/Ranking.h"

@@ -1,4 +1,5 @@
 //===- Invariants.h - Loop invariants and termination -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Candidate invariants are built from the comparisons in the loop and the steps
 // of its variables. Candidates that fail on entry or are not preserved by an

@@ -1,4 +1,5 @@
 //===- ProofContext.h - Facts known at a step of the trace ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_ENGINES_PRECOND_PROVE_PROOFCONTEXT_H
 #define TRANSVER_ENGINES_PRECOND_PROVE_PROOFCONTEXT_H

@@ -1,4 +1,5 @@
 //===- Prove.cpp - Precondition inference for one function ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/prove/Prove.h"
 #include "engines/precond/exec/Recursion.h"

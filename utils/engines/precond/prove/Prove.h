@@ -1,4 +1,5 @@
 //===- Prove.h - Precondition inference for one function --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Executes the function symbolically and processes the steps of the trace in
 // order. For each check that may fail, the prover tries to abduce a

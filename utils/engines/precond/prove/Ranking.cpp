@@ -1,4 +1,5 @@
 //===- Ranking.cpp - Lexicographic ranking functions ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/prove/Ranking.h"
 #include <numeric>

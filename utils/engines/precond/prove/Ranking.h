@@ -1,4 +1,5 @@
 //===- Ranking.h - Lexicographic ranking functions --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The search is greedy (Alias, Darte, Feautrier and Gonnord, SAS 2010). It picks a
 // candidate that decreases in some iteration and increases in none. The later

@@ -1,4 +1,5 @@
 //===- SimplifyPreconditions.cpp - Weakening and cleanup ------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/prove/SimplifyPreconditions.h"
 #include "engines/precond/memory/Object.h"

@@ -1,4 +1,5 @@
 //===- SimplifyPreconditions.h - Weakening and cleanup ----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Preconditions are inferred twice. The rough pass keeps only a few premises,
 // which makes proofs fast and preconditions short but may exclude valid calls.

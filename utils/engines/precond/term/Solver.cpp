@@ -1,4 +1,5 @@
 //===- Solver.cpp - Satisfiability of terms -------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/term/Solver.h"
 #include "llvm/ADT/StringRef.h"

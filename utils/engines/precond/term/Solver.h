@@ -1,4 +1,5 @@
 //===- Solver.h - Satisfiability of terms -----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An incremental interface to Z3, restricted to linear integer arithmetic.
 // Nonlinear products and most bitwise operations become fresh symbols

@@ -1,4 +1,5 @@
 //===- Term.cpp - Symbolic integers and conditions ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/term/Term.h"
 #include "llvm/ADT/DenseMap.h"

@@ -1,4 +1,5 @@
 //===- Term.h - Symbolic integers and conditions ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Terms denote mathematical integers or truth values; wrap-around in C is
 // explicit (`wrap`). Terms are hash-consed and sums are normalized, so `p + 4 -

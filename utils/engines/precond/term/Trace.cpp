@@ -1,4 +1,5 @@
 //===- Trace.cpp - The result of symbolic execution -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/precond/term/Trace.h"
 #include "llvm/ADT/DenseMap.h"

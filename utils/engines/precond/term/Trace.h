@@ -1,4 +1,5 @@
 //===- Trace.h - The result of symbolic execution ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The function is executed once along all branches, and values are merged into
 // `?:` terms at join points. The result is a list of assumptions and

@@ -1,4 +1,5 @@
 //===- Fold.cpp - Heap abstraction ----------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/abstraction/Fold.h"
 #include "engines/shapes/abstraction/GarbageCollect.h"

@@ -1,4 +1,5 @@
 //===- Fold.h - Heap abstraction --------------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A loop that materializes another node in each iteration never repeats a
 // state. At loop heads, nodes that no pointer distinguishes are therefore

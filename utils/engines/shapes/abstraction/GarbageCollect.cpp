@@ -1,4 +1,5 @@
 //===- GarbageCollect.cpp - State cleanup and leak detection --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/abstraction/GarbageCollect.h"
 

@@ -1,4 +1,5 @@
 //===- GarbageCollect.h - State cleanup and leak detection ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Removes dead variables, unreachable nodes and unused symbols from a state. A
 // heap block that becomes unreachable is a leak.

@@ -1,4 +1,5 @@
 //===- StateSet.cpp - Disjunctions of states, one per shape ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/abstraction/StateSet.h"
 #include "engines/shapes/abstraction/GarbageCollect.h"

@@ -1,4 +1,5 @@
 //===- StateSet.h - Disjunctions of states, one per shape -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Two states have the same *shape* if they differ only in numeric values. A
 // StateSet joins the states of each shape into one. Folding limits the number

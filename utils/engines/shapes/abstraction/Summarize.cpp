@@ -1,4 +1,5 @@
 //===- Summarize.cpp - Computing the pattern of a node --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/abstraction/Summarize.h"
 #include "engines/shapes/domain/Patterns.h"

@@ -1,4 +1,5 @@
 //===- Summarize.h - Computing the pattern of a node ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_ENGINES_SHAPES_ABSTRACTION_SUMMARIZE_H
 #define TRANSVER_ENGINES_SHAPES_ABSTRACTION_SUMMARIZE_H

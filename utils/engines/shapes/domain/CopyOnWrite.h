@@ -1,4 +1,5 @@
 //===- CopyOnWrite.h - A copy-on-write pointer ------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_ENGINES_SHAPES_DOMAIN_COPYONWRITE_H
 #define TRANSVER_ENGINES_SHAPES_DOMAIN_COPYONWRITE_H

@@ -1,4 +1,5 @@
 //===- FunctionInfo.cpp - Static facts about one function -----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/domain/FunctionInfo.h"
 #include "support/ModelCode.h"

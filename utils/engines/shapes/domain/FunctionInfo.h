@@ -1,4 +1,5 @@
 //===- FunctionInfo.h - Static facts about one function ---------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Holds the control-flow automaton of a function, the layout of its frames, and
 // the liveness and scopes of its variables. Dropping dead pointers from states

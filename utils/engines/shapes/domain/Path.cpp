@@ -1,4 +1,5 @@
 //===- Path.cpp - Case splits within one operation ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/domain/Path.h"
 

@@ -1,4 +1,5 @@
 //===- Path.h - Case splits within one operation ----------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An operation may have several outcomes on an abstract state: a list segment
 // is empty or not, an index lies in one array segment or another. Transfer

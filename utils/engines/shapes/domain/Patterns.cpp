@@ -1,4 +1,5 @@
 //===- Patterns.cpp - Construction and join of patterns -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/domain/Patterns.h"
 #include "engines/shapes/domain/SizeRelations.h"

@@ -1,4 +1,5 @@
 //===- Patterns.h - Construction and join of patterns -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_ENGINES_SHAPES_DOMAIN_PATTERNS_H
 #define TRANSVER_ENGINES_SHAPES_DOMAIN_PATTERNS_H

@@ -1,4 +1,5 @@
 //===- ShapeContext.cpp - Data shared by all abstract states --------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/domain/ShapeContext.h"
 #include "support/Compat.h"

@@ -1,4 +1,5 @@
 //===- ShapeContext.h - Data shared by all abstract states ------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Holds facts about the program's functions and types, the precision settings
 // and step budget of the current attempt, and the alarms reported so far.

@@ -1,4 +1,5 @@
 //===- SizeRelations.cpp - Members that hold the size of others -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/domain/SizeRelations.h"
 

@@ -1,4 +1,5 @@
 //===- SizeRelations.h - Members that hold the size of others ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 //      struct buffer { char *data; size_t length, capacity; };
 //

@@ -1,4 +1,5 @@
 //===- State.cpp - Symbolic heaps -----------------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/domain/State.h"
 

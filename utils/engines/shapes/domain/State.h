@@ -1,4 +1,5 @@
 //===- State.h - Symbolic heaps ---------------------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // An abstract state represents a set of concrete states. Memory is a graph with
 // one node for each variable, allocation and member. Integers are linear

@@ -1,4 +1,5 @@
 //===- Hull.cpp - Join, widening and inclusion of polyhedra ---------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/numeric/Hull.h"
 #include "llvm/ADT/STLExtras.h"

@@ -1,4 +1,5 @@
 //===- Hull.h - Join, widening and inclusion of polyhedra -------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Two abstract states hold linear expressions at corresponding positions, each
 // under its own constraints:

@@ -1,4 +1,5 @@
 //===- Linear.cpp - Linear expressions and intervals ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/numeric/Linear.h"
 #include <numeric>

@@ -1,4 +1,5 @@
 //===- Linear.h - Linear expressions and intervals --------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A symbol is an integer variable of the numeric domain. A linear expression is
 // a sum of symbols with constant coefficients, plus a constant: `4*n + 1`.

@@ -1,4 +1,5 @@
 //===- Polyhedron.cpp - Conjunctions of linear constraints ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/numeric/Polyhedron.h"
 #include "llvm/ADT/STLExtras.h"

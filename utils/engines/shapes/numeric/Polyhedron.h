@@ -1,4 +1,5 @@
 //===- Polyhedron.h - Conjunctions of linear constraints --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The polyhedra domain (Cousot and Halbwachs, 1978) in constraint form: a
 // finite interval for each symbol, and linear inequalities between symbols. For

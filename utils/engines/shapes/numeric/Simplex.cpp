@@ -1,4 +1,5 @@
 //===- Simplex.cpp - Exact linear programming -----------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/numeric/Simplex.h"
 #include "llvm/ADT/STLExtras.h"

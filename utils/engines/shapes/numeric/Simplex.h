@@ -1,4 +1,5 @@
 //===- Simplex.h - Exact linear programming ---------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The simplex method (Dantzig) with Bland's rule. Each row has integer entries
 // and its own denominator, so no rounding occurs. Problems are solved over the

@@ -1,4 +1,5 @@
 //===- Counters.cpp - Bounds on shared counters ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/threads/Counters.h"
 #include "passes/threads/Plan.h"

@@ -1,4 +1,5 @@
 //===- Counters.h - Bounds on shared counters -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // If threads only add constants to an `int`, and evidently do so a bounded
 // number of times, it stays near the value that it had before the first thread

@@ -1,4 +1,5 @@
 //===- LockInvariants.cpp - Candidates for lock invariants ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/threads/LockInvariants.h"
 #include "support/Compat.h"

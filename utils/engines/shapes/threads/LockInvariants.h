@@ -1,4 +1,5 @@
 //===- LockInvariants.h - Candidates for lock invariants --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // A lock guards a global variable if every access holds it, unless no other thread
 // is running. A lock invariant is a condition on guarded variables that holds

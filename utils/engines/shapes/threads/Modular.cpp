@@ -1,4 +1,5 @@
 //===- Modular.cpp - Thread-modular abstraction ---------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/threads/Modular.h"
 #include "analysis/races/LockSets.h"

@@ -1,4 +1,5 @@
 //===- Modular.h - Thread-modular abstraction -------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Turns a program with any number of threads into a sequential one in which
 // each execution follows a single thread. pthread_create either returns, or

@@ -1,4 +1,5 @@
 //===- Alignment.cpp - Alignment follows from typed memory ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/transfer/Alignment.h"
 #include "output/ProgramFacts.h"

@@ -1,4 +1,5 @@
 //===- Alignment.h - Alignment follows from typed memory --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The shape analysis accesses an object only with a compatible type. Every
 // access is therefore aligned if each object has the usual alignment of its

@@ -1,4 +1,5 @@
 //===- Arithmetic.cpp - C integer arithmetic ------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/transfer/Arithmetic.h"
 

@@ -1,4 +1,5 @@
 //===- Arithmetic.h - C integer arithmetic ----------------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The result of an operation is a linear expression over its operands if
 // possible, and otherwise a fresh symbol with constraints that over-approximate

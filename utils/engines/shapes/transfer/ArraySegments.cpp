@@ -1,4 +1,5 @@
 //===- ArraySegments.cpp - Operations on array segments -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/transfer/Memory.h"
 

@@ -1,4 +1,5 @@
 //===- Blocks.cpp - Allocation and byte-wise access -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Library functions operate on bytes, but abstract memory is typed. A byte
 // range is therefore interpreted as whole elements of an array or as one whole

@@ -1,4 +1,5 @@
 //===- Callees.cpp - Detection of unsupported calls -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/transfer/Callees.h"
 #include "engines/shapes/transfer/Primitives.h"

@@ -1,4 +1,5 @@
 //===- Callees.h - Detection of unsupported calls ---------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The analysis executes the body of a callee. That is unsound if the linker
 // resolves the name to another function, if the compiler treats the callee as a

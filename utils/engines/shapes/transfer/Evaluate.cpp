@@ -1,4 +1,5 @@
 //===- Evaluate.cpp - Transfer functions for CFA edges --------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/transfer/Evaluate.h"
 #include "cfa/EvaluationOrder.h"

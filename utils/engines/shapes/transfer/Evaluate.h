@@ -1,4 +1,5 @@
 //===- Evaluate.h - Transfer functions for CFA edges ------------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The CFA fixes the order of evaluation. The value of an edge's expression is
 // kept in a frame slot until the operation that uses it consumes it.

@@ -1,4 +1,5 @@
 //===- Formats.cpp - Variadic arguments and printf formats ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "support/Formats.h"
 #include "engines/shapes/transfer/Arithmetic.h"

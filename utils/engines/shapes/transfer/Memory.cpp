@@ -1,4 +1,5 @@
 //===- Memory.cpp - Reading and writing abstract memory -------------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/transfer/Memory.h"
 #include "engines/shapes/domain/Patterns.h"

@@ -1,4 +1,5 @@
 //===- Memory.h - Reading and writing abstract memory -----------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Before an access, its target is materialized as a node of its own: a list
 // segment is unfolded, or an array segment is split around the element

@@ -1,4 +1,5 @@
 //===- Objects.cpp - Variables, literals and their initializers -----------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/transfer/Objects.h"
 #include "engines/shapes/transfer/Evaluate.h"

@@ -1,4 +1,5 @@
 //===- Objects.h - Variables, literals and their initializers ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 
 #ifndef TRANSVER_ENGINES_SHAPES_TRANSFER_OBJECTS_H
 #define TRANSVER_ENGINES_SHAPES_TRANSFER_OBJECTS_H

@@ -1,4 +1,5 @@
 //===- Primitives.cpp - Built-in functions of the analysis ----------------===//
+// SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/transfer/Primitives.h"
 #include "engines/shapes/abstraction/GarbageCollect.h"

@@ -1,4 +1,5 @@
 //===- Primitives.h - Built-in functions of the analysis --------*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // Library functions are modeled in C (utils/models/contracts) on top of a few
 // primitives that the analysis implements itself, such as allocating a block,

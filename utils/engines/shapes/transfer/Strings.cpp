@@ -1,4 +1,5 @@
 //===- Strings.cpp - Arrays of numbers, and strings -----------------------===//
+// SPDX-License-Identifier: Apache-2.0
 //
 // The index of the first null character in an array is a linear expression like
 // any other, even if its value is unknown. Repeated calls of `strlen(s)`
