@@ -10,7 +10,6 @@
 #include "weave/ghost/Blocks.h"
 #include "weave/ghost/SharedHandlers.h"
 #include "weave/unit/OtherUnits.h"
-#include "llvm/Support/Regex.h"
 
 using namespace clang;
 
