@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # Builds the TransVer Clang plugin, the driver `transver`, and their tests.
 #
 #   cmake -G Ninja -B build [-DTRANSVER_LLVM=14..22 | -DTRANSVER_LLVM_PREFIX=... | -DClang_DIR=...] && ninja -C build [check]

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # GoogleTest unit tests: one executable for the plugin's code, one for the driver's. lit finds and runs them.
 
 add_custom_target(unit-tests)

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # The driver `transver`, which runs the plugin and the verification engines.
 
 file(GLOB_RECURSE DRIVER_SOURCES CONFIGURE_DEPENDS *.cpp)

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # The hang detector's compiler pass and analyzer (README.md). Its runtime is in utils/runtime/hangs.
 
 add_library(transver-loops MODULE pass/CountLoops.cpp pass/SourceLoops.cpp)

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # libtransver.so, the library that users pass to -fplugin. It checks the version of Clang and then loads the plugin.
 
 # Compiler caches hash only the library on the command line, so it must change whenever the plugin does.

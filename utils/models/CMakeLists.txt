@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # The library models. `transver check` links a program with the models of the functions that it calls. They are
 # compiled here only to check them and to build the index that maps each function to its file.
 #

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Interface to the simulated file system of native executions (utils/runtime/replay/files.c), in
  * which a file that is read twice has the same contents. A model first makes its nondeterministic
  * choice and passes it as a guess. For a verifier, these macros yield the guess unchanged. */

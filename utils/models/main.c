@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The arguments and environment that main() receives. */
 #include "models.h"
 

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Memory returned by library models and stubs. Automata match the calls of these functions and do
  * not instrument their bodies. */
 #include "models.h"

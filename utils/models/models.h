@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Declarations shared by all library models. Include this before any other header.
  *
  * A model is an ordinary C definition of a library function. It obtains everything that depends on

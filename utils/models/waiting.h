@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Blocking synchronization. The code between BEGIN_ATOMIC and END_ATOMIC is atomic with respect to
  * other threads. */
 #ifndef TRANSVER_MODELS_WAITING_H

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # libtransver_rt supplies the inputs of an instrumented program and reports violations. Instrumented objects
 # have weak fallbacks, so they also link without it.
 

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # The sandbox for systems without namespaces. If it is not built, the driver says so where it is needed.
 
 find_path(SECCOMP_HEADERS seccomp.h)

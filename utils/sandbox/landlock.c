@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Restricts access to files and other processes; see landlock(7). Any ruleset
  * also prevents tracing a process outside of the sandbox and reading its memory
  * or environment. */

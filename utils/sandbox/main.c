@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* usage: transver-sandbox [--abi N] [OPTION VALUE]... -- PROGRAM [ARGUMENT]...
  *
  *   --abi N                   use at most this version of Landlock (for tests)

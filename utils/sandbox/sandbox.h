@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* transver-sandbox confines a program without namespaces. Landlock restricts
  * its access to files and to other processes, and seccomp allows only a list of
  * system calls. The driver uses it where bubblewrap does not work.

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The system calls that a sandboxed program may make. All others fail with
  * ENOSYS, so the calls of future kernels are denied too. Decisions depend only
  * on registers, never on memory, which another thread could change. */

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The prologue of a sketch for generic verifiers (NondetEmitter.cpp). Sketches
  * for CBMC use utils/runtime/induction/induction-*.h instead. */
 #define WIDE long long

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Templates for the helper functions that are added to a program before the
  * library models are linked (Added.h). */
 #define TYPE int

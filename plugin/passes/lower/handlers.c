@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Exit handler tables (ExitHandlers.cpp). C guarantees 32 handlers; further
  * registrations fail. EXIT and FULL expand to the same name prefix, and a
  * program gets either the part `plain` or the part `full`. */

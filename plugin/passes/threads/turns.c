@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The implementation of <pthread.h> for sequentialized programs. Paragraphs are
  * copied to the output with their comments. */
 #define THREADS 2

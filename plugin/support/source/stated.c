@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The primitives that user-written preconditions are translated to
  * (StatedPreconditions.cpp). utils/models/contracts/preconditions.c defines them. */
 

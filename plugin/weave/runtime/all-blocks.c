@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A block set for the native profile: a hash table of all blocks, keyed by
  * address, and a conservative reachability search for leaks. */
 #include "holes.h"

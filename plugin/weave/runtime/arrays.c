@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Bounds checks for tracked arrays (weave/ghost/Arrays.h). */
 #include "holes.h"
 

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* CBMC stores a pointer's object in the high bits and its offset in the low
  * bits. Overwriting the low half with zeros may thus leave the pointer valid in
  * CBMC, although it is destroyed on real hardware. */

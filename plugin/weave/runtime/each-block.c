@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Like one-block.c, but tracks every block, for engines that execute the
  * program. A new block replaces any that it overlaps, since the library may
  * have freed those. */

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Detects the end of a program whose units are woven separately. The units
  * count themselves at startup, and the last one to be finalized runs the
  * automaton's end-of-program handler. */

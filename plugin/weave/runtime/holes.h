@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Default values for the placeholders (shared/code/Fixed.h) that several of the C
  * templates in this directory use. They let the tests compile each template on
  * its own. */

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A block set without state, for verifiers that test pointer validity
  * themselves. */
 #include "holes.h"

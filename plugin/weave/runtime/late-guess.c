@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Replaces parts of one-guess.c if uninstrumented code may also allocate. */
 #include "holes.h"
 #define OTHERS /* The part "others". */

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The log of first writes since the last save, for a unit that is the whole
  * program (weave/ghost/MemoryLog.h). There is one log per cell type; LOG is its
  * name prefix. */

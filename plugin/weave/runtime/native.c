@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The runtime of the native profile (NativeRuntime.h). Library functions are
  * called through asm labels, so that the input's declarations cannot conflict.
  * In a freestanding build they may be missing. */

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A block set that tracks one block, chosen nondeterministically when it is
  * added. The block is still tracked after its removal, until a new block
  * overlaps it. */

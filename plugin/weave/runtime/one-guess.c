@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A block set that tracks one address, guessed before the first insertion. */
 #include "holes.h"
 

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A block set that tracks one block until it is removed. The block counts as
  * leaked unless a global variable or a holder points to it. */
 #include "holes.h"

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Decides when the native profile saves the state (weave/ghost/Schedule.cpp). */
 #include "holes.h"
 #define SAVING saving /* The number of the save that owns the log. */

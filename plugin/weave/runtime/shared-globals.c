@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Replaces the part "globals" of table-of-blocks.c in a program of several units. */
 #include "holes.h"
 #define GLOBALS /* Scans each global variable of the unit. */

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A list of exit handlers that all units share (weave/ghost/SharedHandlers.h). */
 #include "holes.h"
 #define REGISTER atexit

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A block set for the native profile: an array of blocks sorted by address,
  * including removed ones. */
 #include "holes.h"

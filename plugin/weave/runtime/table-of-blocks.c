@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A block set for verifiers: a bounded table of all blocks, and a reachability
  * search for leaks. Addresses are stored as pointers, so that a verifier can
  * dereference them. */

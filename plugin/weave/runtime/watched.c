@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The interface between a separately woven unit and the tracking allocator
  * (utils/runtime/allocator). If the allocator is not linked, as when an
  * uninstrumented program loads an instrumented library, all checks pass and one

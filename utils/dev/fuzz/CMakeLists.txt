@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # libFuzzer targets. They require -DTRANSVER_FUZZERS=ON and Clang as the C++ compiler.
 # The header comment of each source file explains how to run it.
 

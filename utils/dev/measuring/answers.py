@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """The parts `latency` and `answers` of bench.py: how soon `transver check` answers, and how often."""
 import json
 import os

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Measures TransVer's overhead and prints Markdown tables.
 
 transform     wall time and memory for sqlite3.c with default options, relative to clang -fsyntax-only, and their targets

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Measures which cases a chain of engines decides that the individual engines do not.
 
 usage: measure chains [OPTION]... [FILE|FOLDER|FILE.set]... [-- CLANG-FLAG...]

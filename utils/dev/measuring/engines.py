@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Measures what each engine contributes to the portfolio.
 
 usage: measure engines [--build DIR] --log FILE check ARGUMENT...

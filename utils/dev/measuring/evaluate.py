@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Compares an engine's built-in checks with the same engine on the transformed program.
 
 usage: measure evaluate [--build FOLDER] [--timelimit T] [-o FOLDER] [-j N] [--engine E]... [--property P]... [FILE|FOLDER]...

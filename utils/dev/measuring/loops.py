@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Measures how many loops of a project are proved to terminate, and what that costs.
 
 usage: measure loops [OPTION]... FOLDER...

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """The parts `monitors` and `termination` of `measure bench`: real programs with monitors and with sanitizers."""
 import concurrent.futures
 import os

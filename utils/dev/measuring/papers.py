@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Repeats the papers' main comparison under BenchExec.
 
 usage: measure papers [OPTION]... (FILE.set | FILE.yml | FOLDER)... [-- BENCHEXEC-OPTION...]

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Runs `transver check` on small, realistic programs and reports the outcome for each.
 
 usage: measure programs [--build FOLDER] [--timelimit T] [-j N] [-v] [--property P]... [--proved N] [NAME.c|FOLDER]...

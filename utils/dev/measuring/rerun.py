@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """The part `rerun` of bench.py: a second `transver check` of an unchanged project whose functions are all decided."""
 import json
 import os

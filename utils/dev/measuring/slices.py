@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Measures the size of slices, and compares CBMC on slices with CBMC on the whole program.
 
 usage: measure slices [OPTION]... (FILE.set | FOLDER)...

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Implements `evaluate --validator`: validates the witnesses of `transver check` with CPAchecker.
 
 A witness is *confirmed* if the validator reaches the same verdict, *rejected* if it reaches the opposite one, and

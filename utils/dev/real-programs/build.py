@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Builds real programs with their own build systems and CC=transver-cc, and runs their own tests.
 
 The programs are listed in utils/dev/real-programs/packages.txt and drawn.txt. Each is first built with plain Clang; this

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Builds real programs with and without transformation and compares their output.
 
 sqlite runs several hundred generated SQL statements. Lua runs a script that exercises the whole language

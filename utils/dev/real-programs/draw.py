@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Draws a random sample of Debian's source packages, and prints it in the format of packages.txt.
 
 The candidates are selected from apt's indexes, without downloading them. A candidate

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A fuzz target for zlib. It compresses its input, and then inflates both the result and the input
  * itself. */
 #include <zlib.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Compute kernels for utils/measure bench, in the type T (int, long). No operation overflows.
  * usage: kernels matrix|sort|scan|mod|grid */
 #include <stdio.h>

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Measures the output of the property termination on zlib, Lua, libyaml and sqlite3.c.
 
 With each project's units merged, it counts the loops that get a check, and those whose check has no caveat. A loop with

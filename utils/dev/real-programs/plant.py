@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """Checks that each built-in property, as a monitor, reports a fault that is planted in Jansson.
 
 For each property, builds the library with CMake and CC=transver-cc, runs its test suite, and lists the reports for you

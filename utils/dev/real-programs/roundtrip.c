@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A workload for zlib: compresses the start of a file at a fast and at the default level, and
  * restores it. */
 #include <stdio.h>

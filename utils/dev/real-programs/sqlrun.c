@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Runs SQL statements from stdin on an in-memory database. Prints the rows, the
  * errors, and finally the number of statements. */
 #include "sqlite3.h"

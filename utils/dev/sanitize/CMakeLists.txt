@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # Instruments the plugin, its modules and the driver, for utils/dev/check-sanitized.
 
 execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=libclang_rt.asan-${CMAKE_SYSTEM_PROCESSOR}.so

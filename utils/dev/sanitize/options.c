@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* ASAN_OPTIONS would also reach the programs under test. Clang leaks on
  * purpose, and shares allocators with the plugin without annotating them. */
 const char *__asan_default_options(void) {

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* AddressSanitizer cannot be loaded into a running process, so a Clang that
  * loads the sanitized plugin starts again with it. */
 

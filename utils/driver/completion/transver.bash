@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # Bash completion for transver. The command computes the candidates itself; if
 # it prints none, file names are completed.
 _transver() {

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 // Shared by all pages. The contents of `data` are inserted as text, never as markup.
 "use strict";
 const data = JSON.parse(document.getElementById("data").textContent);

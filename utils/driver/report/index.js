@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 // The overview: the functions of a project or the properties of a program, violated first, next to the source.
 const kindOf = result => STATUSES.includes(result.verdict) ? result.verdict : "unknown";
 const count = kind => data.results.filter(r => kindOf(r) === kind).length;

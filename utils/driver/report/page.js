@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 // The report page for one verdict.
 /* ---- Graph drawing: nodes are arranged in layers from the top, and edges are curves through the layers ---- */
 

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # The precondition engine. It is a separate executable so that the driver starts without loading LLVM's IR libraries
 # and Z3, and survives a crash of the engine.
 

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Contracts of the most common library functions, for the shape analysis (utils/engines/shapes)
  * and the precondition engine (utils/engines/precond).
  *

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Contracts for the precondition engine (utils/engines/precond), which analyzes each function in
  * isolation.
  *

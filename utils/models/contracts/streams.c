@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Contracts for <stdio.h> and <err.h>. The state of a stream is the number of bytes consumed and
  * whether it is closed. */
 #include "contracts.h"

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Contracts for <string.h>, <strings.h> and <ctype.h>. */
 #include "contracts.h"
 #define __NO_CTYPE 1

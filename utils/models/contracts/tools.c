@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Contracts for <stdlib.h>, <inttypes.h>, <locale.h>, <time.h> and <getopt.h>. */
 #include "contracts.h"
 #include <getopt.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Names to which glibc's headers redirect the scanf() family. */
 #include "models.h"
 #include <stdio.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <complex.h> */
 #include "models.h"
 #include <complex.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The functions of <complex.h> for the element type T. OF(name) adds the type's suffix. */
 
 static T _Complex OF(any)(void) {

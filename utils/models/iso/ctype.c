@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <ctype.h> in the "C" locale. glibc's macros and inline functions read tables that have one bit
  * per character class. */
 #include "models.h"

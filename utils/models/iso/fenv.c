@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <fenv.h>. Floating-point exception flags are not tracked, so any may be set. The engine
  * implements fesetround() and fegetround(); a saved environment stores the rounding mode. */
 #include "models.h"

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Parsing of scanf() and printf() formats for stdio.c. */
 #ifndef TRANSVER_MODELS_FORMATS_H
 #define TRANSVER_MODELS_FORMATS_H

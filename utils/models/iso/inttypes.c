@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <inttypes.h> */
 #include "models.h"
 #include <inttypes.h>

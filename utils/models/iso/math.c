@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <math.h>. Functions that only round or decompose a number are exact; the others return any value
  * in a known range. errno follows glibc's documentation. */
 #include "models.h"

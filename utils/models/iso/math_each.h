@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The functions of <math.h> for the type T. OF(name) adds the type's suffix. T_MIN and T_MAX are
  * the smallest normal and the largest finite value. Every value from T_INTEGRAL on is an integer.
  */

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <signal.h>. The plugin inserts a call of __model_signals() wherever the program could observe a
  * signal (plugin/passes/link/Signals.h). */
 #include "models.h"

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <stdio.h>
  *
  * A stream has unknown contents of a finite, nondeterministically chosen size. The model tracks

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Formatted output to memory; a part of stdio.c.
  *
  * The output is exact, except that floating-point numbers have arbitrary digits. */

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Formatted input; a part of stdio.c.
  *
  * The converted values are arbitrary, and one nondeterministic choice decides how

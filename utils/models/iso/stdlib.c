@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <stdlib.h> */
 #include "models.h"
 #include <limits.h>

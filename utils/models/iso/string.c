@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <string.h> */
 #include "models.h"
 #include <stdlib.h>

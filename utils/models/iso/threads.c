@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <threads.h>, implemented with <pthread.h>, which verifiers support. */
 #include "models.h"
 #include "waiting.h"

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <time.h> */
 #include "models.h"
 #include <stdio.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <uchar.h> */
 #include "models.h"
 #include <uchar.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <wchar.h> and the multibyte functions of <stdlib.h>. Bytes below 128 are ASCII. Other bytes
  * depend on the locale and convert nondeterministically. */
 #include "models.h"

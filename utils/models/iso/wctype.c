@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <wctype.h>, in the "C" locale. */
 #include "models.h"
 #include <wctype.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <err.h> and <error.h>. Messages are discarded; some functions then exit. */
 #include "models.h"
 #include <err.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <getopt.h>, and getopt() of <unistd.h>. Like glibc, the model permutes the arguments so that
  * options come before operands. */
 #include "models.h"

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <mntent.h>. An entry is stored in static memory, or in the caller's buffer for getmntent_r(). */
 #include "models.h"
 #include <mntent.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Pseudo-terminals of <pty.h> and <utmp.h>. */
 #include "models.h"
 #include <pty.h>

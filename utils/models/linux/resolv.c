@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <resolv.h>. DNS responses are arbitrary. */
 #include "models.h"
 #include <netinet/in.h>

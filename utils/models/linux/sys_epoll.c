@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Event descriptors: <sys/epoll.h>, <sys/eventfd.h>, <sys/inotify.h>, <sys/signalfd.h> and
  * <sys/timerfd.h>. */
 #include "models.h"

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <sys/ioctl.h>. Except for legacy requests, the request number encodes the size of the output. */
 #include "models.h"
 #include <sys/ioctl.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* System information and miscellaneous system calls: <sys/utsname.h>, <sys/statvfs.h>,
  * <sys/vfs.h>, <sys/sysinfo.h>, <sys/times.h>, <sys/file.h>, <sys/random.h>, <sys/sendfile.h>,
  * <sys/xattr.h>, <sys/mount.h>, <sys/auxv.h>, <sys/prctl.h>, <sys/swap.h>, <sys/timex.h>,

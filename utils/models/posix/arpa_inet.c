@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <arpa/inet.h> and <netinet/in.h> */
 #include "models.h"
 #include <arpa/inet.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <dirent.h> */
 #include "models.h"
 #include <dirent.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <dlfcn.h>. dlsym() has no model, because the contents of a loaded library are unknown. */
 #include "models.h"
 #include <dlfcn.h>

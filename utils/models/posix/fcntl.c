@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <fcntl.h> */
 #include "models.h"
 #include "files.h"

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <ftw.h>. The callback receives arbitrary files until it returns a nonzero value. */
 #include "models.h"
 #include <ftw.h>

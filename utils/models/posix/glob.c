@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <glob.h> */
 #include "models.h"
 #include <glob.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <iconv.h>. A conversion descriptor has no state that the program can observe. */
 #include "models.h"
 #include <iconv.h>

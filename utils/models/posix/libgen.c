@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <libgen.h>. Both functions may write a terminator into the path. */
 #include "models.h"
 #include <libgen.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <libintl.h>, <nl_types.h> and <langinfo.h>. Messages are not translated. */
 #include "models.h"
 #include <langinfo.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <monetary.h>. The output depends on the locale and is arbitrary. */
 #include "models.h"
 #include <locale.h>

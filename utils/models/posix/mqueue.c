@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <mqueue.h>. mq_notify() has no model because it may start threads. */
 #include "models.h"
 #include <mqueue.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <netdb.h>. The caller must release the result of getaddrinfo() with freeaddrinfo(). */
 #include "models.h"
 #include <ifaddrs.h>

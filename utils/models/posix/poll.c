@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <poll.h> */
 #include "models.h"
 #include <poll.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The parts of <pthread.h> that verifiers do not implement: attributes, names, scheduling, timed
  * waits, barriers and read-write locks. */
 #include "models.h"

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <pwd.h>, <grp.h> and <shadow.h>. Entries are stored in static memory, or in the caller's buffer
  * for the `_r` functions. */
 #include "models.h"

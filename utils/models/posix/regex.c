@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <regex.h> and <fnmatch.h>. Matching is nondeterministic; a native execution calls the real
  * functions. */
 #include "models.h"

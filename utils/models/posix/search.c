@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <search.h> */
 #include "models.h"
 #include <search.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <semaphore.h>, implemented with the atomic sections of waiting.h. */
 #include "models.h"
 #include "waiting.h"

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <spawn.h>. The child process has no effect on this one. */
 #include "models.h"
 #include <spawn.h>

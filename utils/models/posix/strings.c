@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <strings.h> */
 #include "models.h"
 #include <strings.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* System V IPC: <sys/ipc.h>, <sys/shm.h>, <sys/msg.h> and <sys/sem.h>. */
 #include "models.h"
 #include <sys/ipc.h>

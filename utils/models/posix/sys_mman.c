@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <sys/mman.h> */
 #include "models.h"
 #include <sys/mman.h>

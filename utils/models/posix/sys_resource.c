@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <sys/resource.h> */
 #include "models.h"
 #include <sys/resource.h>

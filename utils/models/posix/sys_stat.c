@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <sys/stat.h> */
 #include "models.h"
 #include "files.h"

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <syslog.h> */
 #include "models.h"
 #include <syslog.h>

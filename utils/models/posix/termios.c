@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <termios.h> */
 #include "models.h"
 #include <termios.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <utmpx.h>: login records. */
 #include "models.h"
 #include <utmp.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* <wordexp.h>. The caller must release the words with wordfree(). */
 #include "models.h"
 #include <stdlib.h>

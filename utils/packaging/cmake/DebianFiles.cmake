@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # Run by cpack before packaging. Compresses the manual pages and adds a changelog, as Debian policy requires.
 
 set(share ${CPACK_TEMPORARY_DIRECTORY}/usr/share)

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # Settings for working on TransVer: cmake -G Ninja -C utils/packaging/cmake/Developer.cmake -B build-dev
 #
 # Each file is compiled on its own, with assertions. An edit rebuilds little, and compile_commands.json suits clangd.

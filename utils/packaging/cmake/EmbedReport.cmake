@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # Generates the C++ file OUTPUT, which embeds the files in FOLDER as the strings that
 # utils/driver/report/HtmlReport.cpp declares.
 

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # Generates OUTPUT, with a line `FILE: NAME...` for each of OBJECTS that lists its external definitions according to NM.
 
 set(TEXT "")

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # Installs the files for find_package(TransVer), and configures `cpack` to build a Debian package.
 
 include(CMakePackageConfigHelpers)

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # Writes the commit of the directory SOURCE to the header OUTPUT, if it has changed.
 
 set(COMMIT "$Format:%h$") # `git archive` fills this in.

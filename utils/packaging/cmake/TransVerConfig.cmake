@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # Checks the programs of a CMake project as part of its tests, or builds them with run-time monitors:
 #
 #   find_package(TransVer REQUIRED)

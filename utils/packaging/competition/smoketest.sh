@@ -1,5 +1,7 @@
 #!/usr/bin/env bash
 # Checks that TransVer works on this machine: it proves, fuzzes, replays and writes witnesses in both data models.
+
+# SPDX-License-Identifier: Apache-2.0
 set -euo pipefail
 transver=$(dirname "$(readlink -f "$0")")/bin/transver
 work=$(mktemp -d)

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 # Shell functions for the conda environments that utils/install-deps creates, one for each version of LLVM.
 
 # Prints the directory of the environment for version $1, whether or not it exists.

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The memory-checking allocator for programs that transver-cc compiles separately.
  *
  * An automaton's set of allocations contains only those that instrumented code made. That suffices

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The bounds cache, whose layout plugin/shared/BoundsCache.h describes.
  *
  * It only ever says that an access is valid, so an entry may be overwritten or cleared at any time.

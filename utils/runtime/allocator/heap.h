@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A replacement for malloc() that maps any address to its allocation in constant time.
  *
  * Memory is obtained in chunks aligned to 64 KiB, and a two-level table maps an address to its

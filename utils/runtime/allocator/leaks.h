@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Leak detection by conservative marking, as in LeakSanitizer.
  *
  * The roots are all writable memory outside the heap: the variables of all libraries and threads,

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Bounds of stack and static variables, as registered by instrumented code.
  *
  * A function registers its frame on entry and each address-taken variable at its declaration, and

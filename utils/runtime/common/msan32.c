@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A minimal runtime for MemorySanitizer on 32-bit x86, which LLVM can instrument but compiler-rt
  * does not support. It only tells whether an execution uses an uninitialized value.
  *

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* What the macros of newlib's headers refer to, for bare-metal programs that run on the host. */
 #include <errno.h>
 #include <stdlib.h>

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Prevents the reuse of freed addresses, for monitors that identify allocations by address.
  *
  * The C library makes allocations that no monitor sees (scandir, getaddrinfo). If one reused the

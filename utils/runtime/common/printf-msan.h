@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* MemorySanitizer does not check the strings that printf() reads. With it, the printf() family is
  * wrapped (-Wl,--wrap=printf ...) to check each `%s` argument. */
 #ifndef TRANSVER_PRINTF_MSAN_H

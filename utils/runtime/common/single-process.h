@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Confines an execution to one process. The program is compiled with -Dfork=transver_fork and
  * likewise for kill() and killpg(). Forking abandons the execution, and signals reach only the
  * process itself. */

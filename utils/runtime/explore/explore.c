@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The harness of the `explore` engine. It executes a program for every bounded sequence of results
  * of __VERIFIER_nondet_*() and reports whether an execution calls reach_error().
  *

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The harness of the `states` engine. usage: PROGRAM MAX-TRANSITIONS
  *
  * When the program asks for an input, its variables, stack and registers are saved as a state. Each

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Extends explore.c to programs with threads by also enumerating their schedules.
  *
  * Threads are user-level contexts in one process. A context switch is possible where a thread

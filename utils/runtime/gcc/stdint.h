@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Clang's <stdint.h> makes the fast integer types as narrow as possible. This wrapper takes them
  * from the predefined macros instead, as GCC does (utils/driver/support/Toolchain.cpp). */
 #ifndef __TRANSVER_STDINT_H

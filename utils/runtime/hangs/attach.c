@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The entry point of libtransver_hangs.so, which instrumented code loads if it has been linked
  * without the runtime (utils/hangs/pass/CountLoops.cpp). */
 #include "probe.h"

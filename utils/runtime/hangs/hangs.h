@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The interfaces of the hang detector's runtime (hangs/): to instrumented code, to the
  * analyzer (utils/hangs), and to its client, which is a monitor, a fuzzer or a replay. */
 #ifndef TRANSVER_RUNTIME_HANGS_H

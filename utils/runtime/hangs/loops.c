@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Decides when the analyzer examines a loop. Nothing here affects whether an error is justified.
  *
  * A young activation keeps its start time in its counter. After some milliseconds it gets an entry

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* See probe.h. A helper process shares the program's memory while the thread is suspended. It has
  * its own descriptors, and ends without a signal. It starts the analyzer in its directory of /proc,
  * with the memory as standard input. */

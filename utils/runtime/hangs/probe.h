@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the analyzer on the calling thread.
  *
  * A loop may be anywhere: in an allocator, in a signal handler, on a small stack. So this code uses

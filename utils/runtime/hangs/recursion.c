@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Passes stack overflows to the analyzer. A recursion costs nothing until then. */
 #include "probe.h"
 #include <pthread.h>

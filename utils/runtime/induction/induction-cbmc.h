@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The definitions that precede a sketch when it is passed to CBMC. A sketch (plugin/shared/sketch)
  * is the program with holes for loop invariants. This file is not preprocessed. */
 typedef __int128 __transver_wide;

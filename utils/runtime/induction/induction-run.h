@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The prelude of a sketch (plugin/shared/sketch) that is executed many times with small random
  * inputs to sample reachable states. The samples only guide invariant inference: a wrong one costs
  * time but cannot cause a wrong proof.

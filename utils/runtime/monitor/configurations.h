@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Part of monitor.c. Runs a nondeterministic automaton by an on-the-fly subset construction.
  *
  * A configuration is a state with values for the variables. At each operation (a step), the

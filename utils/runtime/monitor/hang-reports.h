@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Part of monitor.c. The client of the hang detector (hangs.h), if that is linked. */
 
 #include "../hangs/hangs.h"

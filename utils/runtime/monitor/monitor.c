@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The prebuilt runtime library: transver_rt.c, and what only transver-cc builds use.
  *
  *   stacks.h          records and symbolizes call stacks

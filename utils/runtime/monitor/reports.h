@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Part of monitor.c. Prints violations in the style of the sanitizers, and suppresses them.
  *
  * Instrumented code describes an operation as "FILE:LINE:COLUMN: PROPERTY: TEXT". If the message

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Part of monitor.c. Implements STACK_LIMIT(). An automaton counts only the variables of each
  * frame, so the real stack usually overflows first. A signal handler reports that. */
 

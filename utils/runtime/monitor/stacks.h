@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Part of monitor.c. Records call stacks, and symbolizes them with llvm-symbolizer. The caller
  * holds the lock. */
 

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* explain.c - Reports why an instrumented program failed. See explain.h.
  *
  * The report goes to standard error in the style of Clang's diagnostics, with the source line if

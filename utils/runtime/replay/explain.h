@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /*===- explain.h - Reporting interface for violations -----------*- C -*-===*\
 |*
 |* A program instrumented with explain=yes calls these functions, and explain.c

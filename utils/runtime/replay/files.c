@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A simulated file system for native executions that use the library models (utils/models).
  *
  * In a counterexample, every read returns new nondeterministic bytes, even from a file that was

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Fills new heap blocks with INT_MAX, to replay a counterexample that computes with uninitialized
  * memory. Link with --wrap=malloc. */
 #include <limits.h>

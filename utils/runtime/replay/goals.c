@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Records the coverage goals that executions reach. The program calls __transver_goal_N() at goal
  * N, and the file TRANSVER_GOALS has a line `GOAL(N)` for each goal. The file that
  * TRANSVER_REACHED names has one byte per goal. It is mapped into memory, so results survive a

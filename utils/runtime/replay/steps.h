@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /*===- steps.h - Execution traces, a part of explain.c ----------*- C -*-===*\
 |*
 |* With steps=FILE in TRANSVER_OPTIONS, the steps of an execution are recorded

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Part of transver_rt.c. Decides whether a violation is real although it involves memory returned
  * by the stub of an undefined function. It is real if it depends only on the result being an
  * allocation: the program never reads the contents, frees it, and then uses it again.

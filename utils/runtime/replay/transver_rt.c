@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The runtime library for executing an instrumented program. It supplies the nondeterministic
  * inputs and reports violations.
  *

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: Apache-2.0
 """BenchExec's tool-info module for `transver check`.
 
 Add the parent of this directory to PYTHONPATH and use `tool="toolinfo.transver"` in the benchmark definition

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* An execution is a sequence of steps. Each step draws arguments with the functions below and makes
  * one call. */
 #ifndef TV_API_H

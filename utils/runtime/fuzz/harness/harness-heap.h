@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The heap of one execution. Replacements for malloc() and its siblings record each block, so that
  * ownership can be decided by reachability, as in a conservative garbage collector. */
 #include "harness-api.h"

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The fuzzer's input, and the values that steps draw from it. Any bytes decode to a sequence of
  * calls:
  *

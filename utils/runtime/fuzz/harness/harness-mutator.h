@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A structure-aware mutator for libFuzzer. It edits the sequence of calls, as Hopper does (Chen et
  * al., CCS 2023), and leaves the contents of each argument to libFuzzer's own mutations and
  * comparison tracing. */

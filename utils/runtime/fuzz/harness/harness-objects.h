@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The library's objects, and the rules that keep a sequence of calls legal.
  *
  * Declarations do not say who owns an object, so the harness looks at the heap after each call:

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The same steps for a verifier, with nondeterministic values. A verifier cannot scan the heap, so
  * this version keeps one object of each type, and only objects that were made from no other object.
  * It does not free its buffers. */

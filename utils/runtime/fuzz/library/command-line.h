@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Finds a command line with which a program processes its input, such as `-v -r @@`. A greedy
  * search adds the option that most increases the code whose execution depends on the input. */
 

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Mutates the part of an input that the code has compared (input-to-state correspondence;
  * Aschermann et al., "Redqueen", NDSS 2019). The part becomes the other operand, or a boundary
  * value.

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Restores the state of the C library and of the process after an execution, so that a program's
  * main() can run many times. This protects the fuzzer. It is the sandbox that protects the system.
  */

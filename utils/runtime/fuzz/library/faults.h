@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Detects faults, and abandons the execution instead of ending the process.
  *
  * A shallow bug makes a large share of all inputs fail, so a failure must cost microseconds. The

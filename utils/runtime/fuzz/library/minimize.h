@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Shrinks a failing sequence by delta debugging (Zeller and Hildebrandt, 2002). The driver relies
  * on the result: an unusual argument or a failed allocation that remains is taken to be necessary
  * for the fault. */

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Chooses the inputs to mutate, for part of the time; libFuzzer chooses for the rest.
  *
  * Like AFL's favored inputs, the cheapest input is kept for each basic block and each magnitude of

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The memory that the fuzzing processes of a campaign share with each other and with the driver. It
  * is a mapped file, so it survives a process that dies. */
 #ifndef TRANSVER_RUNTIME_SUPERVISOR_SHARED_STATE_H

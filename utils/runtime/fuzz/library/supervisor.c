@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Runs a generated harness (utils/runtime/fuzz/harness) inside libFuzzer's loop for `transver
  * check`.
  *

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Systematic variants of each input that has reached a new basic block, like AFL's deterministic
  * stage. The faults that they aim at take no branch of their own, so coverage gives the fuzzer no
  * hint: a truncated input, a container that is exactly full, an unchecked allocation. */

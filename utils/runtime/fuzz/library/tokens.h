@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Mutates text by words and lines. Most edits of single bytes are syntax errors. */
 
 struct span {

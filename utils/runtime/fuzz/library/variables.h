@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Restores the library's global variables (common/sections.h) after an execution. Programs have
  * megabytes of zero-initialized tables and buffers, of which one execution touches little. */
 

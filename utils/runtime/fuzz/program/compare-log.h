@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Logs comparisons so that the mutator can satisfy them (input-to-state correspondence, as
  * in Redqueen).
  *

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Support for interactive programs. Part of fuzz.c.
  *
  * A menu or a game may ask dozens of questions before it does anything new, and one malformed

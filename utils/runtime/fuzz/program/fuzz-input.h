@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Decodes the fuzzer's bytes into arguments, environment variables, standard input and files,
  * which the real C library then reads.
  *

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The entry points for libFuzzer, and the processes in which executions run. Part of fuzz.c. */
 #ifndef TRANSVER_FUZZ_PROCESSES_H
 #define TRANSVER_FUZZ_PROCESSES_H

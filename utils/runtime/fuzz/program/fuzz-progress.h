@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Counts executions and covered edges, in the file that TRANSVER_PROGRESS names, if any. The driver
  * shows the counts, and a later run of the same executable continues them. Part of fuzz.c. */
 #ifndef TRANSVER_FUZZ_PROGRESS_H

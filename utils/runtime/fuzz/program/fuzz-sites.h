@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Lets fuzzing continue after a failure. Part of fuzz.c.
  *
  * A site identifies a failure within one executable. It is `PLACE:CALLER`, two code offsets, or a

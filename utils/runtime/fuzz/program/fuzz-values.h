@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Decodes the fuzzer's bytes into nondeterministic values, as fuzz.c describes. */
 #ifndef TRANSVER_FUZZ_VALUES_H
 #define TRANSVER_FUZZ_VALUES_H

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* The fuzzing harness. The program's main() is renamed to transver_fuzzed_main, and its
  * nondeterministic values are decoded from the fuzzer's bytes.
  *

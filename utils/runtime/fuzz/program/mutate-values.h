@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Mutates the bytes from which a verification task takes its nondeterministic values (fuzz.c).
  *
  * Such a task often reads hundreds of values and aborts unless each is one of a few small numbers.

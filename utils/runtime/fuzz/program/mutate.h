@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* A structure-aware mutator and a minimizer for the inputs of fuzz-input.h. */
 #ifndef TRANSVER_MUTATE_H
 #define TRANSVER_MUTATE_H

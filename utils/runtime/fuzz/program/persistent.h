@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Persistent mode: many executions in libFuzzer's process, each from the same initial memory.
  *
  * Forking dominates the time of a short execution. Instead, the writable memory (snapshot.h) is

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Resets a sanitizer's heap, which no snapshot can restore, by freeing what an execution has
  * allocated. Part of fuzz.c. */
 #ifndef TRANSVER_SANITIZER_HEAP_H

@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: Apache-2.0 */
 /* Snapshots of a program's writable memory: its variables (sections.h), the C library's variables,
  * the heap, and thread-local storage. */
 #ifndef TRANSVER_SNAPSHOT_H
