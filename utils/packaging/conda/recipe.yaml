@@ -9,7 +9,7 @@ context:
 
 package:
   name: transver
-  version: 0.1.0
+  version: 1.0.0 # test/docs/release.test compares this with CMakeLists.txt.
 
 source:
   path: ../../..
