@@ -210,12 +210,19 @@ CompilerResult FuzzBuild::compileUnit(const Compilation &Source,
 bool FuzzBuild::compileUnits() {
   Compiled.assign(L.Units.size(), {});
   std::atomic<bool> HasFailed = false;
-  inParallel(L.Units.size(), Jobs, [&](size_t I) {
+  // A large unit that starts last would leave the other cores idle.
+  std::vector<std::pair<uint64_t, size_t>> BySize;
+  for (size_t I = 0; I < L.Units.size(); ++I)
+    (void)sys::fs::file_size(L.Units[I].file(),
+                             BySize.emplace_back(0, I).first);
+  llvm::sort(BySize, std::greater<>());
+  inParallel(L.Units.size(), Jobs, [&](size_t Rank) {
+    const size_t I = BySize[Rank].second;
     if (HasFailed && !L.AssertionFlags.empty())
       return;
     const ProjectUnit &U = L.Units[I];
     const Activity Shown(formatv("{0} ({1} of {2})",
-                                 sys::path::filename(U.file()), I + 1,
+                                 sys::path::filename(U.file()), Rank + 1,
                                  L.Units.size()),
                          "clang");
     Compiled[I] = compileUnit(U.Source, objectOf(I));

@@ -196,7 +196,8 @@ private:
         !mayDefine(readTrustedFile(File), "main"))
       return;
     // A library's file may have a main() for a self-test, which a macro disables.
-    if (!all_of(Uses, IsProgram))
+    if (!all_of(Uses, IsProgram) &&
+        !isTestName(sys::path::parent_path(nameOf(File))))
       if (const auto Source =
               expectedToOptional(translate(*find_if(Uses, IsProgram)->Command));
           Source && lacksMain(*Source))
