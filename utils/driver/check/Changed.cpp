@@ -237,11 +237,15 @@ void printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
         Before->Range.Last + 1 != Body.Range.First)
       Previous.reset();
     Before = &Body;
+    unsigned LastCode = Body.Range.First - 1;
     for (unsigned Line = Body.Range.First; Line <= Body.Range.Last; ++Line) {
       if (IsMeasured && !Known->second.count(Line))
         continue; // It has no code.
+      // A part without code, such as a deleted check, acts on the next line with some.
+      const unsigned Above = std::exchange(LastCode, Line);
       if (none_of(Parts, [&](const Lines &Part) {
-            return Part.meets({Line, Line});
+            return Part.meets({Line, Line}) ||
+                   (Above < Part.First && Part.Last < Line);
           })) {
         Previous.reset();
         continue;
