@@ -447,8 +447,13 @@ std::optional<LineCoverage> checkLibrary(const CheckRequest &Request,
                                          MutableArrayRef<CheckedFunction> All,
                                          FunctionChecker &Checker,
                                          Clock::time_point Start) {
-  std::optional<Library> L =
-      loadLibrary(Request, P, /*IsForSandbox=*/true, Checker.deadline());
+  std::vector<std::string> ChangedNames;
+  for (const CheckedFunction &F : All)
+    if (Reviewed && F.IsEdited)
+      ChangedNames.insert(ChangedNames.end(),
+                          {F.Name, sys::path::stem(F.File).str()});
+  std::optional<Library> L = loadLibrary(Request, P, /*IsForSandbox=*/true,
+                                         Checker.deadline(), ChangedNames);
   if (!L)
     return std::nullopt;
   LibraryChecker Whole(Request, All, std::move(*L), Reviewed);

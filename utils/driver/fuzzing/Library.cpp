@@ -11,6 +11,7 @@
 #include "driver/support/Terminal.h"
 #include "harness/api/Names.h"
 #include "llvm/Support/Path.h"
+#include <cmath>
 #include <set>
 
 using namespace llvm;
@@ -61,13 +62,46 @@ Library::buildArguments(const std::string &Client,
 
 namespace {
 
+/// Returns the few \p Units that best match the words of \p Names, weighted by
+/// inverse document frequency.
+std::vector<const ProjectUnit *>
+findRelatedUnits(ArrayRef<const ProjectUnit *> Units,
+                 ArrayRef<std::string> Names) {
+  constexpr size_t MaxWords = 40, MaxUnits = 8;
+  std::map<std::string, std::vector<const ProjectUnit *>> Mentioning;
+  for (const std::string &Word : api::wordsOf(join(Names, " ")))
+    if (Word.size() > 2 && Mentioning.size() < MaxWords)
+      Mentioning.try_emplace(Word);
+  if (Mentioning.empty())
+    return {};
+  for (const ProjectUnit *U : Units) {
+    const std::string Text = StringRef(readTrustedFile(U->file())).lower();
+    for (auto &[Word, Found] : Mentioning)
+      if (StringRef(Text).contains(Word))
+        Found.push_back(U);
+  }
+  std::map<const ProjectUnit *, double> Scores;
+  for (const auto &[Word, Found] : Mentioning)
+    for (const ProjectUnit *U : Found)
+      Scores[U] += std::log(double(Units.size()) / double(Found.size())) *
+                   (api::mentions(sys::path::stem(U->file()), Word) ? 2 : 1);
+  std::vector<const ProjectUnit *> Best;
+  append_range(Best, make_first_range(Scores));
+  llvm::sort(Best, [&](const ProjectUnit *A, const ProjectUnit *B) {
+    return std::tie(Scores[A], A) > std::tie(Scores[B], B);
+  });
+  Best.resize(std::min(Best.size(), MaxUnits));
+  return Best;
+}
+
 class LibraryLoader {
 public:
   LibraryLoader(const CheckRequest &Request, const Project &P,
                 Clock::time_point Deadline)
       : Request(Request), P(P), Deadline(Deadline) {}
 
-  std::optional<Library> run(bool IsForSandbox) {
+  std::optional<Library> run(bool IsForSandbox,
+                             ArrayRef<std::string> ChangedNames) {
     static_cast<Project &>(L) = P;
     describeLibrary();
     if (isOver(Deadline))
@@ -90,7 +124,7 @@ public:
          selectFlags(P.clientFlags(), "-D*BUILDING* -D*_EXPORTS"))
       L.Harness.PrivateMacros.push_back(
           Flag.drop_front(2).split('=').first.str());
-    readClients();
+    readClients(ChangedNames);
     if (IsForSandbox) {
       addEntryPoints();
       enableAssertions();
@@ -160,9 +194,9 @@ private:
     });
   }
 
-  /// Parses the tests, examples and programs that name the most public functions.
-  /// All of them could take longer than the library itself.
-  void readClients() {
+  /// Parses the tests, examples and programs that name the most public functions,
+  /// or that seem to be about the change. All of them could take longer than the library itself.
+  void readClients(ArrayRef<std::string> ChangedNames) {
     if (L.Harness.Steps.empty())
       return;
     std::vector<std::pair<const ProjectUnit *, std::set<const api::Step *>>>
@@ -198,6 +232,11 @@ private:
       for (const api::Step *S : std::exchange(Best->second, {}))
         ++Seen[S];
     }
+    std::vector<const ProjectUnit *> Others;
+    for (const auto &[Unit, Named] : Clients)
+      if (!Named.empty())
+        Others.push_back(Unit);
+    append_range(Chosen, findRelatedUnits(Others, ChangedNames));
     std::vector<api::Interface> Descriptions(Chosen.size());
     inParallel(Chosen.size(), Request.jobs(), [&](size_t I) {
       Descriptions[I] = describe(*Chosen[I]).value_or(api::Interface());
@@ -247,8 +286,9 @@ private:
 
 std::optional<Library> loadLibrary(const CheckRequest &Request,
                                    const Project &P, bool IsForSandbox,
-                                   Clock::time_point Deadline) {
-  return LibraryLoader(Request, P, Deadline).run(IsForSandbox);
+                                   Clock::time_point Deadline,
+                                   ArrayRef<std::string> ChangedNames) {
+  return LibraryLoader(Request, P, Deadline).run(IsForSandbox, ChangedNames);
 }
 
 } // namespace transver

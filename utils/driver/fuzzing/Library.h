@@ -57,10 +57,12 @@ struct Library : Project {
 
 /// Plans the harness for \p P, which may have no steps. Unless \p IsForSandbox, it
 /// only has calls that seem harmless. Returns nothing after reporting an error.
-/// The library is empty if \p Deadline passes.
-std::optional<Library> loadLibrary(const CheckRequest &Request,
-                                   const Project &P, bool IsForSandbox,
-                                   Clock::time_point Deadline);
+/// The library is empty if \p Deadline passes. \p ChangedNames are the functions and
+/// files of a change under review; they select further tests to learn from.
+std::optional<Library>
+loadLibrary(const CheckRequest &Request, const Project &P, bool IsForSandbox,
+            Clock::time_point Deadline,
+            llvm::ArrayRef<std::string> ChangedNames = {});
 
 } // namespace transver
 
