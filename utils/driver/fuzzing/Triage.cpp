@@ -111,6 +111,23 @@ static bool seemsLegal(const FaultCandidate &C, const api::Usage &Usage) {
          Usage.hasExampleOf(C.CallSites);
 }
 
+/// Returns true if \p C is an overflow or a hang that made-up numbers cause, in a
+/// project whose tests show how it is meant to be called.
+static bool needsUnusualNumber(const FaultCandidate &C,
+                               const api::Usage &Usage) {
+  if (Usage.examples().empty())
+    return false;
+  if (C.Kind == "arithmetic")
+    return !C.ExtremeArgument.empty();
+  return C.Kind == "hang" && !C.HasData && C.CallSites.size() == 1 &&
+         !C.CallSites[0].Arguments.empty() &&
+         none_of(Usage.examples(), [&](const api::Usage::Sequence &Example) {
+           return any_of(Example, [&](const api::CallSite &Call) {
+             return Call.Callee == C.CallSites[0].Callee;
+           });
+         });
+}
+
 /// Returns true if \p Bug may be the faithful execution of a script that loops.
 static bool isInInterpreter(const LibraryBug &Bug) {
   const FaultCandidate &C = Bug.Trigger;
@@ -133,9 +150,10 @@ void Triage::enqueue(FaultCandidate Candidate) {
   if (Candidate.Entry.empty() && Candidate.Doubt.empty())
     Candidate.Doubt = L.Usage.findDeviation(Candidate.CallSites);
   // In a change, the base commit shows whether the calls are legal.
-  if (L.IsLarge && Candidate.Entry.empty() && Candidate.Doubt.empty() &&
+  if (Candidate.Entry.empty() && Candidate.Doubt.empty() &&
       !Candidate.ReachesChange && !Candidate.CallSites.empty() &&
-      !seemsLegal(Candidate, L.Usage)) {
+      (L.IsLarge ? !seemsLegal(Candidate, L.Usage)
+                 : needsUnusualNumber(Candidate, L.Usage))) {
     Candidate.IsDoubtSpecific = false;
     Candidate.Doubt = "no test was seen to call " +
                       Candidate.CallSites.back().Callee + "() in this way";
