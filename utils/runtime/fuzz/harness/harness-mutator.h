@@ -119,9 +119,11 @@ static int tv_mutate_data(struct tv_sequence *sequence) {
     sequence->count = 1;
   if (sequence->calls[0].step->flags & TV_PROGRAM && field != sequence->calls[0].fields &&
       field->size < 200 && choice % 2) {
-    memcpy(data + 3, field->data, field->size);
-    memcpy(data, (char[]){'-', "aA"[tv_random(2)] + tv_random(26), ' '}, 3);
-    *field = (struct tv_field){0, data, field->size + 3};
+    const char option[] = {'-', "aA"[tv_random(2)] + tv_random(26), ' ', '1', ' '};
+    const size_t size = tv_random(3) ? 3 : sizeof option;
+    memcpy(data + size, field->data, field->size);
+    memcpy(data, option, size);
+    *field = (struct tv_field){0, data, field->size + size};
   } else if (choice == 0 || (choice > 44 && sequence->count > 1)) {
     field->number = tv_random(2) ? TV_USE_NULL : TV_USE_ALIAS;
   } else if (choice == 1) {
@@ -259,7 +261,11 @@ static int tv_add_step(struct tv_sequence *sequence, int restarts) {
   if (tv_is_isolated(earlier))
     return 0;
   const unsigned at = tv_random(2) ? sequence->count : after + 1;
-  return tv_insert_step(sequence, at, type ? tv_pick_step(type, 0) : step, sample, 0) != at;
+  const unsigned end = tv_insert_step(sequence, at, type ? tv_pick_step(type, 0) : step, sample, 0);
+  /* The new call may reset or copy the object, which only another use will show. */
+  if (end != at && sequence->calls[at - 1].step->needs[0] && !tv_random(3))
+    tv_insert_call(sequence, end, sequence->calls[at - 1]);
+  return end != at;
 }
 
 static unsigned tv_random_failure(void) {

@@ -5,7 +5,8 @@
  *
  * This replaces libFuzzer's tracing of integers, which searches for an operand at the
  * width of the comparison. In unoptimized code that is at least the width of int, so libFuzzer
- * misses the fields of one and two bytes. */
+ * misses the fields of one and two bytes. For strings, libFuzzer keeps only the latest few
+ * operands, and cannot replace a word by one of another length. */
 
 enum { COMPARISON_BITS = 12 };
 
@@ -13,7 +14,7 @@ enum { COMPARISON_BITS = 12 };
 static struct comparison {
   uint64_t seen, other;
   uint32_t code, execution;
-  enum { WITH_VARIABLE, WITH_CONSTANT, WITH_CASES } kind;
+  enum { WITH_VARIABLE, WITH_CONSTANT, WITH_CASES, WITH_STRING } kind;
   /* A search through a table compares many values at one place. One of the COUNT comparisons of
    * the execution is kept, by reservoir sampling. */
   uint32_t count;
@@ -37,7 +38,8 @@ static uint32_t matches[1 << 16];
 
 static uint64_t hash_match(uint32_t code, uint64_t value) { return mix(mix(0, code), value); }
 
-static inline void log_comparison(const void *caller, int kind, uint64_t seen, uint64_t other) {
+/* Returns true if this comparison becomes the sample of its place. */
+static inline int log_comparison(const void *caller, int kind, uint64_t seen, uint64_t other) {
   const uint32_t code = (uintptr_t)caller, index = slot_of(code);
   comparison_total++;
   if (kind == WITH_VARIABLE && seen == other && seen > UINT8_MAX)
@@ -50,8 +52,10 @@ static inline void log_comparison(const void *caller, int kind, uint64_t seen, u
   c->seen = seen, c->other = other;
   static uint64_t random;
   random = random * 6364136223846793005u + 1;
-  if (!((random >> 32) * ++c->count >> 32))
-    c->sampled_seen = seen, c->sampled_other = other;
+  if ((random >> 32) * ++c->count >> 32)
+    return 0;
+  c->sampled_seen = seen, c->sampled_other = other;
+  return 1;
 }
 
 /* Sign extension lets a small negative operand match a narrow field. */
@@ -72,26 +76,77 @@ void __wrap___sanitizer_cov_trace_switch(uint64_t value, const uint64_t *cases) 
   log_comparison(__builtin_return_address(0), WITH_CASES, value, 0);
 }
 
+/* The sampled operands of each comparison of strings or memory. */
+static struct operand {
+  uint8_t size, bytes[31];
+} operands_at[1 << COMPARISON_BITS][2];
+
+static void copy_operand(struct operand *to, const uint8_t *from, size_t limit, int is_string) {
+  /* The comparison may have stopped at the first byte, so the next page may not exist. */
+  const size_t in_page = 4096 - (uintptr_t)from % 4096;
+  limit = limit < in_page ? limit : in_page;
+  for (to->size = 0; to->size < limit && to->size < sizeof to->bytes; to->size++)
+    if (!(to->bytes[to->size] = from[to->size]) && is_string)
+      return;
+}
+
+/* The functions with two parameters ignore the third. */
+#define LOG_STRINGS(name, limit, is_string)                                             \
+  int __real_##name(const void *, const void *, size_t);                                \
+  int __wrap_##name(const void *a, const void *b, size_t size) {                        \
+    const int result = __real_##name(a, b, size);                                       \
+    const void *caller = __builtin_return_address(0);                                   \
+    if (result && is_in_library(caller) && log_comparison(caller, WITH_STRING, 0, 0)) { \
+      struct operand *pair = operands_at[slot_of((uintptr_t)caller)];                   \
+      copy_operand(&pair[0], a, limit, is_string);                                      \
+      copy_operand(&pair[1], b, limit, is_string);                                      \
+    }                                                                                   \
+    return result;                                                                      \
+  }
+LOG_STRINGS(strcmp, SIZE_MAX, 1)
+LOG_STRINGS(strcasecmp, SIZE_MAX, 1)
+LOG_STRINGS(strncmp, size, 1)
+LOG_STRINGS(strncasecmp, size, 1)
+LOG_STRINGS(memcmp, size, 0)
+
 /* INDEX is below compared_count. */
 static const struct comparison *latest_comparison(unsigned index) {
   return &comparisons[compared[index % (1 << COMPARISON_BITS)]];
 }
 
+/* The addresses of the function that the current walk aims at (schedule.h). */
+static struct {
+  uint32_t begin, size;
+} focus;
+
+/* Returns a random comparison of the latest execution in that function, or NULL. */
+static const struct comparison *pick_in_focus(void) {
+  const struct comparison *picked = NULL;
+  for (unsigned i = 0, total = 0; focus.size && i < compared_count; i++) {
+    const struct comparison *c = latest_comparison(i);
+    const unsigned weight = c->kind == WITH_CASES ? 8 : 1;
+    if (c->code - focus.begin < focus.size && tv_random(total += weight) < weight)
+      picked = c;
+  }
+  return picked;
+}
+
 /* Prefers the comparisons that have been chosen rarely, which are usually the deep ones, and those
- * in changed code. */
+ * in focus. */
 static struct comparison pick_comparison(void) {
   static uint32_t uses[1 << 16];
+  const struct comparison *near = tv_random(2) ? pick_in_focus() : NULL;
+  if (near)
+    return *near;
   uint32_t *least = NULL;
   struct comparison best = {0};
   for (unsigned tries = 2 << tv_random(5); tries--;) {
     const struct comparison *c = latest_comparison(tv_random(compared_count));
     uint32_t *own = &uses[c->code * 0x9e3779b1u >> 16];
-    if (is_in_change(c->code) && tv_random(2))
-      return *c;
     if (!least || *own < *least)
       least = own, best = *c;
   }
-  *least += best.kind == WITH_CASES ? 1 : 4;
+  *least += best.kind >= WITH_CASES ? 1 : 4;
   return best;
 }
 
@@ -167,6 +222,19 @@ static int replace_integer(struct tv_field *field, size_t start, uint64_t seen, 
   return 0;
 }
 
+/* Replaces one operand of PAIR by the other, in an argument of SEQUENCE that contains it. */
+static int replace_operand(struct tv_sequence *sequence, const struct operand pair[2]) {
+  for (unsigned tries = 0, side = tv_random(2); tries < 2 * sequence->count; tries++, side ^= 1) {
+    struct tv_call *call = &sequence->calls[sequence->count - 1 - tries / 2];
+    /* A program's command line is its last field. A word in its file may be a coincidence. */
+    for (size_t i = pair[side].size ? strlen(call->step->fields) : 0; i--;)
+      if (tv_random(4) && replace_bytes(&call->fields[i], tv_random(TV_MAX_DATA), pair[side].bytes,
+                                        pair[side].size, pair[!side].bytes, pair[!side].size))
+        return 1;
+  }
+  return 0;
+}
+
 /* The caller of repair_checksum() counts the successes. */
 struct checksum_site {
   uint32_t attempts, successes;
@@ -203,6 +271,11 @@ static struct checksum_site *repair_checksum(struct tv_sequence *sequence) {
 static int mutate_compared(struct tv_sequence *sequence, const uint8_t *cursor) {
   for (unsigned tries = compared_count ? 4 : 0; tries--;) {
     struct comparison c = pick_comparison();
+    if (c.kind == WITH_STRING) {
+      if (replace_operand(sequence, operands_at[slot_of(c.code)]))
+        return 1;
+      continue;
+    }
     if (c.count > 1 && tv_random(2))
       c.seen = c.sampled_seen, c.other = c.sampled_other;
     const uint64_t *cases = cases_at[slot_of(c.code)];
@@ -222,6 +295,10 @@ static int mutate_compared(struct tv_sequence *sequence, const uint8_t *cursor) 
     }
     if (!data)
       continue;
+    /* A string that is only a separator, such as "/", is a boundary case. */
+    if (c.kind == WITH_CONSTANT && c.other - ' ' < 96 && data->size && data->size < 256 &&
+        !tv_is_binary(*data) && !tv_random(8))
+      return replace_range(data, 0, data->size, &(uint8_t){c.other}, 1);
     size_t start = (uintptr_t)cursor - (uintptr_t)data->data + tv_random(16) - 12;
     if (start >= data->size || !tv_random(3))
       start = tv_random(TV_MAX_DATA);

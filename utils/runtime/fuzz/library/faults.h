@@ -17,6 +17,8 @@ struct fault {
   unsigned region; /* Tells apart the red zones of global variables, which a reproducer arranges
                       differently. */
   int is_in_change;
+  int proximity; /* Of its execution. A change may lead to the place of an old fault in a new way.
+                  */
 };
 
 enum { MAX_FAULTS = 16, MAX_FRAMES = 48 };
@@ -120,7 +122,7 @@ static void add_fault(enum fault_kind kind, uintptr_t place) {
   if (outcome.is_abandoned || has_fault(site))
     return;
   outcome.count -= outcome.count == MAX_FAULTS;
-  outcome.faults[outcome.count++] = (struct fault){kind, site, tv_current->step, 0, place & 1};
+  outcome.faults[outcome.count++] = (struct fault){kind, site, tv_current->step, 0, place & 1, 0};
 }
 
 static _Noreturn void abandon_at(uintptr_t stack) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Shrinks a failing sequence by delta debugging (Zeller and Hildebrandt, 2002). The driver relies
  * on the result: an unusual argument or a failed allocation that remains is taken to be necessary
- * for the fault. */
+ * for the fault, or for reaching the change. */
 
 struct minimizer {
   struct tv_sequence *sequence;
@@ -9,10 +9,16 @@ struct minimizer {
   unsigned deadline; /* A value of `ticks`. */
 };
 
+static unsigned limit_for(struct fault fault) {
+  return fault.kind == STACK ? LONG_LIMIT : NORMAL_LIMIT;
+}
+
 static int still_fails(const struct minimizer *m) {
   if (ticks > m->deadline)
     return 0;
-  execute(m->sequence, m->fault.kind == HANG ? SHORT_LIMIT : NORMAL_LIMIT);
+  for (unsigned i = 0; i < changed_blocks.count; i++)
+    __start___sancov_cntrs[changed_blocks.indices[i]] = 0;
+  execute(m->sequence, m->fault.kind == HANG ? SHORT_LIMIT : limit_for(m->fault));
   /* On a busy machine, any execution may exceed the short limit once. */
   if (m->fault.kind == HANG && outcome.is_slow)
     execute(m->sequence, SHORT_LIMIT);
@@ -51,6 +57,10 @@ static void minimize_calls(const struct minimizer *m) {
     struct tv_call *call = &m->sequence->calls[at];
     (void)TRY(m, call->failing_allocation, 0);
     minimize_failure(m, call);
+    /* A new leak on a changed error path must not shrink to an old leak of the same allocation. */
+    if (m->fault.kind == LEAK && call->failing_allocation != removed.failing_allocation &&
+        proximity_to_change() < m->fault.proximity)
+      *call = removed;
     (void)TRY(m, call->repetitions, 0);
     if (!TRY(m, call->stride, 0) && call->stride)
       (void)TRY(m, call->stride, 1);

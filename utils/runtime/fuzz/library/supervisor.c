@@ -77,6 +77,7 @@ static inline size_t next_executed_block(size_t block) {
 enum { SHORT_LIMIT = 1, NORMAL_LIMIT = 8, LONG_LIMIT = 150, ENTRY_FACTOR = 5 };
 
 static const char *directory, *requested_faults;
+static int finds_leaks;
 static unsigned chosen; /* The number of the automata's choice that is answered with yes. */
 
 static const char *hex(const uint8_t *data, size_t size) {
@@ -130,7 +131,7 @@ static void execute(const struct tv_sequence *sequence, unsigned limit) {
       tv_run_setup();
     tv_run_sequence(sequence);
     /* A program may leave its memory to the system. The base commit shows whether it does. */
-    if (mode != CampaignPrograms || reaches_change())
+    if (finds_leaks && (mode != CampaignPrograms || proximity_to_change()))
       find_leaks();
   } else if ((uintptr_t)__builtin_frame_address(0) - abandoned_stack < 64 << 20) {
     __asan_unpoison_memory_region((void *)abandoned_stack,
@@ -193,7 +194,7 @@ static int is_new(const struct tv_sequence *sequence, struct fault fault) {
   int fails_allocation = 0;
   for (unsigned i = 0; i < sequence->count; i++)
     fails_allocation |= sequence->calls[i].failing_allocation != 0;
-  const uint64_t key = mix(fault.site, fails_allocation + 2 * reaches_change());
+  const uint64_t key = mix(fault.site, fails_allocation + 2 * fault.proximity);
   const int is_expensive = fault.kind == HANG || fault.kind == STACK;
   const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 14);
   return claim(mix(mix(key, age), (uintptr_t)fault.step + fault.region)) &&
@@ -209,10 +210,10 @@ static FILE *create_candidate(unsigned number, const char *suffix) {
 static void write_trace(const struct tv_sequence *sequence, struct fault fault, FILE *file) {
   if (!(trace = file))
     return;
-  TV_TRACE("fault %s %llx %u", fault_names[fault.kind], (unsigned long long)fault.site, chosen);
+  TV_TRACE("fault %s %llx %u", fault_names[fault.kind], (unsigned long long)fault.site + fault.proximity, chosen);
   memset(__start___sancov_cntrs, 0, block_count);
-  execute(sequence, NORMAL_LIMIT);
-  if (reaches_change())
+  execute(sequence, limit_for(fault));
+  if (proximity_to_change())
     TV_TRACE("changed %d", fault.is_in_change);
   TV_TRACE("end");
   fclose(trace);
@@ -274,6 +275,12 @@ static int is_hang(const struct tv_sequence *sequence, struct fault *fault) {
   pause_hang_detector(1);
   spent += ticks - start_tick;
   const int is_waiting = ticks - start_tick > LONG_LIMIT && clock() - start < CLOCKS_PER_SEC / 100;
+  /* A recursion may need more than the normal limit to exhaust the stack. */
+  if (outcome.count && outcome.faults[outcome.count - 1].kind == STACK) {
+    *fault = outcome.faults[outcome.count - 1];
+    fault->proximity = proximity_to_change();
+    return 1;
+  }
   if (stuck_at)
     fault->site = stuck_at;
   /* Decompressors and interpreters are often slow, and the driver needs seconds to see that. */
@@ -287,8 +294,8 @@ static int examine(const uint8_t *data, size_t size, const struct tv_sequence *s
                    struct fault fault) {
   enum { PROMISING, VARIANT, UNRELATED };
   static unsigned spent[UNRELATED + 1];
-  const uint64_t key = mix(fault.site, 4 + reaches_change());
-  const int class = changed_blocks.count && !reaches_change() ? UNRELATED
+  const uint64_t key = mix(fault.site, 8 + fault.proximity);
+  const int class = changed_blocks.count && !fault.proximity ? UNRELATED
                     : fault.kind != HANG && is_claimed(key)   ? VARIANT
                                                               : PROMISING;
   if (!strstr(requested_faults, fault_names[fault.kind]) ||
@@ -394,6 +401,7 @@ static void initialize(void) {
   suspended_until = calloc(tv_step_count, sizeof *suspended_until);
   tv_keeps_calls = mode != CampaignCalls;
   requested_faults = getenv("TRANSVER_FAULTS");
+  finds_leaks = strstr(requested_faults, fault_names[LEAK]) != NULL;
   pause_hang_detector(1);
   avoid_fatal_inputs();
   initialize_schedule();
@@ -466,17 +474,15 @@ static int is_long(const struct tv_sequence *sequence) {
   return length > 32;
 }
 
-int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+static void run_input(const uint8_t *data, size_t size) {
   static struct tv_sequence sequence;
-  if (!block_count)
-    initialize();
   wait_for_turn();
   const uintptr_t lowest_stack = __sancov_lowest_stack;
   tv_decode(data, size, &sequence);
   tv_has_run = 1;
   const uint64_t hash = hash_input(data, size);
   if (!fits_mode(&sequence) || is_claimed(hash))
-    return 0;
+    return;
   worker->Input = hash;
   worker->Executions++;
   __sync_fetch_and_add(&campaign->Progress.Executions, 1);
@@ -490,24 +496,67 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
   account_for_time();
   int is_rejected =
       (outcome.is_abandoned && !(outcome.has_exited && mode >= CampaignFuzzTargets)) ||
-      outcome.is_huge || (is_long(&sequence) && !has_new_block);
+      outcome.is_huge;
   /* A kept corpus would fill the queue with inputs that have nothing to do with the change. */
   if (update_schedule(data, size, microseconds() - start, is_rejected) ||
       (has_new_block && !outcome.is_slow && !outcome.is_huge &&
        (!changed_blocks.count || sweep_count < SWEEP_CAPACITY / 64)))
     enqueue_sweep(data, size);
   if (outcome.count) {
-    const struct outcome first = outcome;
+    struct outcome first = outcome;
+    for (unsigned i = 0; i < first.count; i++)
+      first.faults[i].proximity = proximity_to_change();
     for (unsigned i = 0; i < first.count; i++)
       is_rejected |= examine(data, size, &sequence, first.faults[i]);
   }
   /* An input without coverage does not enter the corpus. */
-  if (is_rejected) {
+  if (is_rejected || (is_long(&sequence) && !has_new_block)) {
     memset(__start___sancov_cntrs, 0, __stop___sancov_cntrs - __start___sancov_cntrs);
     __sancov_lowest_stack = lowest_stack;
   }
   worker->Input = 0;
   if (worker->Executions % 64 == 0)
     limit_memory();
+}
+
+static void add_to_corpus(const uint8_t *data, size_t size) {
+  char path[PATH_MAX];
+  snprintf(path, sizeof path, "%s/corpus/%llx", directory, (unsigned long long)hash_input(data, size));
+  FILE *file = fopen(path, "w");
+  if (!file)
+    return;
+  fwrite(data, 1, size, file);
+  fclose(file);
+}
+
+/* libFuzzer runs all seeds before it mutates one. A kept corpus may take longer than a pull request
+ * has, so after some seconds, walks get half of the time if a seed has reached the change. */
+static void walk_between_seeds(void) {
+  static uint8_t data[2 * TV_MAX_DATA];
+  enum { HEAD_START = 5000000 }; /* In microseconds. */
+  if (has_run_seeds || worker->Proximity < CampaignChangedLine || walk.time + HEAD_START > walk.other_time)
+    return;
+  const uintptr_t lowest_stack = __sancov_lowest_stack;
+  for (int goes_on = is_walking(); goes_on; goes_on = is_within_walk()) {
+    static struct tv_sequence sequence;
+    for (int attempts = take_step(&sequence) ? 0 : 100; attempts && !tv_mutate_once(&sequence);)
+      attempts--;
+    const size_t size = tv_encode(&sequence, data, sizeof data);
+    const uint64_t discoveries = worker->Discoveries;
+    run_input(data, size);
+    if (worker->Discoveries != discoveries && !outcome.count)
+      add_to_corpus(data, size);
+    __sancov_lowest_stack = lowest_stack;
+    memset(__start___sancov_cntrs, 0, block_count);
+  }
+  walk.state = IDLE;
+  walk.is_trimming = 0;
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+  if (!block_count)
+    initialize();
+  walk_between_seeds();
+  run_input(data, size);
   return 0;
 }

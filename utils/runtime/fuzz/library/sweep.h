@@ -82,9 +82,12 @@ static int deepen(struct tv_sequence *sequence) {
   return 1;
 }
 
+static int has_run_seeds;
+
 /* In some of the calls, replaces SEQUENCE by a pending variant and returns true. */
 static int next_variant(struct tv_sequence *sequence) {
   static struct tv_sequence variant;
+  has_run_seeds = 1;
   if (deepen(sequence))
     return 1;
   if (is_walking())

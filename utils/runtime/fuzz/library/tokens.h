@@ -31,6 +31,15 @@ static int replace_number(struct tv_field *text, struct span old) {
       sprintf((char *)digits, tv_random(5) ? "%llu" : "-%llu", (unsigned long long)value));
 }
 
+/* Deletes some consecutive lines or words of TEXT, which must not be empty. */
+static int delete_tokens(struct tv_field *text) {
+  int (*const belongs)(uint8_t) = tv_random(2) ? is_in_line : is_in_word;
+  const struct span first = span_at(*text, tv_random(text->size), belongs);
+  const size_t more = tv_random(text->size - first.end + 1) >> tv_random(6),
+               end = span_at(*text, first.end + more, belongs).begin;
+  return first.begin < end && replace_range(text, first.begin, end - first.begin, text->data, 0);
+}
+
 /* Mutates TEXT near the offset AT, possibly with a part of DONOR. Neither may be empty. Returns 0
  * if TEXT is unchanged. */
 static int mutate_tokens(struct tv_field *text, size_t at, struct tv_field donor) {
@@ -57,8 +66,6 @@ static int mutate_tokens(struct tv_field *text, size_t at, struct tv_field donor
     text->number = TV_PUMP(part.begin, (uint8_t)(part.end - part.begin), 1 + tv_random(12));
     return 1;
   default:
-    part = span_at(*text, at + tv_random(2) * tv_random(text->size - at), is_in_line);
-    return part.end < text->size &&
-           replace_range(text, line.begin, part.end + 1 - line.begin, donor.data, 0);
+    return delete_tokens(text);
   }
 }
