@@ -10,6 +10,7 @@
 #include "weave/ghost/Blocks.h"
 #include "weave/ghost/SharedHandlers.h"
 #include "weave/unit/OtherUnits.h"
+#include "clang/AST/Attr.h"
 
 using namespace clang;
 

@@ -210,7 +210,8 @@ static FILE *create_candidate(unsigned number, const char *suffix) {
 static void write_trace(const struct tv_sequence *sequence, struct fault fault, FILE *file) {
   if (!(trace = file))
     return;
-  TV_TRACE("fault %s %llx %u", fault_names[fault.kind], (unsigned long long)fault.site + fault.proximity, chosen);
+  TV_TRACE("fault %s %llx %u", fault_names[fault.kind],
+           (unsigned long long)fault.site + fault.proximity, chosen);
   memset(__start___sancov_cntrs, 0, block_count);
   execute(sequence, limit_for(fault));
   if (proximity_to_change())
@@ -296,8 +297,8 @@ static int examine(const uint8_t *data, size_t size, const struct tv_sequence *s
   static unsigned spent[UNRELATED + 1];
   const uint64_t key = mix(fault.site, 8 + fault.proximity);
   const int class = changed_blocks.count && !fault.proximity ? UNRELATED
-                    : fault.kind != HANG && is_claimed(key)   ? VARIANT
-                                                              : PROMISING;
+                    : fault.kind != HANG && is_claimed(key)  ? VARIANT
+                                                             : PROMISING;
   if (!strstr(requested_faults, fault_names[fault.kind]) ||
       (class != PROMISING && spent[class] > 3 * LONG_LIMIT + ticks / 10))
     return 0;
@@ -521,7 +522,8 @@ static void run_input(const uint8_t *data, size_t size) {
 
 static void add_to_corpus(const uint8_t *data, size_t size) {
   char path[PATH_MAX];
-  snprintf(path, sizeof path, "%s/corpus/%llx", directory, (unsigned long long)hash_input(data, size));
+  snprintf(path, sizeof path, "%s/corpus/%llx", directory,
+           (unsigned long long)hash_input(data, size));
   FILE *file = fopen(path, "w");
   if (!file)
     return;
@@ -534,7 +536,8 @@ static void add_to_corpus(const uint8_t *data, size_t size) {
 static void walk_between_seeds(void) {
   static uint8_t data[2 * TV_MAX_DATA];
   enum { HEAD_START = 5000000 }; /* In microseconds. */
-  if (has_run_seeds || worker->Proximity < CampaignChangedLine || walk.time + HEAD_START > walk.other_time)
+  if (has_run_seeds || worker->Proximity < CampaignChangedLine ||
+      walk.time + HEAD_START > walk.other_time)
     return;
   const uintptr_t lowest_stack = __sancov_lowest_stack;
   for (int goes_on = is_walking(); goes_on; goes_on = is_within_walk()) {
