@@ -170,6 +170,9 @@ public:
       return std::nullopt;
     if (Result.Doubt.empty())
       Result.Doubt = DoubtOfLastCall;
+    if (Result.Kind == "leak" && Result.FailedAllocation.empty() &&
+        StringRef(Body).contains("callback_receive"))
+      Result.Doubt = "the callback may have to free its argument";
     Result.Source = printSource(Choice);
     return Result;
   }

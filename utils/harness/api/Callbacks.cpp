@@ -69,6 +69,17 @@ std::string implementReader(ArrayRef<Type> Parts) {
   return "";
 }
 
+/// Returns true if a callback with these \p Parts gets a mutable struct other than
+/// one of \p Siblings. Only the documentation says who must free that.
+bool receivesObject(ArrayRef<Type> Parts, ArrayRef<Variable> Siblings) {
+  return any_of(drop_begin(Parts), [&](const Type &T) {
+    return pointsTo(T, TypeKind::Record) && !pointee(T).IsConst &&
+           none_of(Siblings, [&](const Variable &V) {
+             return pointee(V.Ty).Name == pointee(T).Name;
+           });
+  });
+}
+
 /// Returns the purpose of \p Callback and an expression that implements it. The
 /// parameters are named p1, p2 and so on.
 std::pair<StringRef, std::string>
@@ -101,7 +112,7 @@ implementCallback(const Variable &Callback, ArrayRef<Variable> Siblings) {
       Block < Pointers.size() && any_of(Siblings, isAllocatorCallback))
     return {"free", "free(" + Pointers[Block] + ")"};
   if (Parts[0].Kind == TypeKind::Void)
-    return {"visit", ""};
+    return {receivesObject(Parts, Siblings) ? "receive" : "visit", ""};
   if (Parts[0].Kind == TypeKind::Record)
     return {"zero", "(" + declare(Parts[0].Spelling, "") + "){0}"};
   const std::vector<std::string> &Elements =
