@@ -149,9 +149,12 @@ void Triage::enqueue(FaultCandidate Candidate) {
     Candidate.Doubt = "a program may leave its memory to the system";
   if (Candidate.Entry.empty() && Candidate.Doubt.empty())
     Candidate.Doubt = L.Usage.findDeviation(Candidate.CallSites);
-  // In a change, the base commit shows whether the calls are legal.
-  if (Candidate.Entry.empty() && Candidate.Doubt.empty() &&
-      !Candidate.ReachesChange && !Candidate.CallSites.empty() &&
+  // In a change, the base commit shows whether the calls are legal. Otherwise, the
+  // campaign is aimed at unproved loops, which no input data may keep running.
+  const bool MayBeUnusual =
+      Candidate.ReachesChange && (Reviewed || Candidate.HasData);
+  if (Candidate.Entry.empty() && Candidate.Doubt.empty() && !MayBeUnusual &&
+      !Candidate.CallSites.empty() &&
       (L.IsLarge ? !seemsLegal(Candidate, L.Usage)
                  : needsUnusualNumber(Candidate, L.Usage))) {
     Candidate.IsDoubtSpecific = false;
