@@ -136,10 +136,11 @@ private:
     writeEntrySeeds(L, api::EntryKind::FuzzTarget, Samples, {},
                     Dir.file("seeds"));
     writeLibrarySeeds(Request, L, Dir.file("seeds"));
-    if (!Options.CorpusDir.empty()) {
-      keepNewestEntries(Options.CorpusDir, MaxKeptInputs);
-      copyCorpus(Options.CorpusDir, Dir.file("seeds"), MaxInputBytes);
-    }
+    if (!Options.CorpusDir.empty())
+      for (const std::string &Kept : {Options.CorpusDir, failingInputsDir()}) {
+        keepNewestEntries(Kept, MaxKeptInputs);
+        copyCorpus(Kept, Dir.file("seeds"), MaxInputBytes);
+      }
     return writeWholeFile(Dir.file("dictionary"), makeDictionary(L));
   }
 
@@ -177,13 +178,18 @@ private:
     return Found;
   }
 
+  /// Failing inputs are kept apart, so that a growing corpus does not evict them.
+  std::string failingInputsDir() const {
+    return Options.CorpusDir + "-failing";
+  }
+
   /// Mirrors the corpus to the cache until \p Final is ready.
   void keepCorpus(const std::future<void> &Final) {
     if (Options.CorpusDir.empty())
       return;
     CorpusMirror Corpus(Build.writable("corpus"), Options.CorpusDir,
                         MaxInputBytes),
-        Candidates(Build.writable("candidates"), Options.CorpusDir,
+        Candidates(Build.writable("candidates"), failingInputsDir(),
                    MaxInputBytes);
     for (bool IsLast = false; !IsLast;) {
       IsLast =
