@@ -37,6 +37,17 @@ def compile_unit(unit, *command):
     return harness.must([*command, *flags, *lenient, unit["file"]], cwd=unit["directory"], text=False)
 
 
+def time_build(units, *command):
+    return timed(lambda: in_parallel(lambda unit: compile_unit(unit, *command), units))
+
+
+def checked_units(folder, functions):
+    """Returns the entries of the folder's compilation database that define the functions of a JSON report."""
+    files = {os.path.realpath(function["file"]) for function in functions}
+    return {path: unit for unit in json.loads((folder / "compile_commands.json").read_text())
+            if (path := os.path.realpath(os.path.join(unit["directory"], unit["file"]))) in files}.values()
+
+
 def scalar_evolution(tools, unit):
     """Returns the numbers of loops with and without a maximal trip count."""
     code = compile_unit(unit, tools.clang, "-O1", "-Xclang", "-disable-llvm-passes", "-Xclang", "-disable-lifetime-markers",
@@ -56,17 +67,13 @@ def measure(tools, folder, work):
     functions = json.loads(report.read_text())
     verdicts = list({(loop["file"], loop["line"], loop["column"]): loop["verdict"]
                      for function in functions for loop in function.get("loops", []) if loop["kind"] == "loop"}.values())
-    files = {os.path.realpath(function["file"]) for function in functions}
-    units = {path: unit for unit in json.loads((folder / "compile_commands.json").read_text())
-             if (path := os.path.realpath(os.path.join(unit["directory"], unit["file"]))) in files}.values()
-
-    def build(*command):
-        return timed(lambda: in_parallel(lambda unit: compile_unit(unit, *command), units))
-
+    units = checked_units(folder, functions)
     bounded, unbounded = map(sum, zip(*in_parallel(lambda unit: scalar_evolution(tools, unit), units)))
     return dict(loops=len(verdicts), outright=verdicts.count("proved"), proved=sum(word.startswith("proved") for word in verdicts),
-                bounded=bounded, ir_loops=bounded + unbounded, check=seconds, build=build("gcc", "-O2", "-c", "-o", os.devnull),
-                parse=build(tools.clang, "-fsyntax-only"), plugin=build(*tools.with_plugin("diagnose-loops=unknown"), "-fsyntax-only"))
+                bounded=bounded, ir_loops=bounded + unbounded, check=seconds,
+                build=time_build(units, "gcc", "-O2", "-c", "-o", os.devnull),
+                parse=time_build(units, tools.clang, "-fsyntax-only"),
+                plugin=time_build(units, *tools.with_plugin("diagnose-loops=unknown"), "-fsyntax-only"))
 
 
 def print_row(name, row):

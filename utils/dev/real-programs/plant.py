@@ -23,7 +23,7 @@ def added(code):
     return OPEN, f"{OPEN} {{ {code} }}"
 
 
-# For each property, a text in src/load.c and its replacement.
+# For each property, a snippet of src/load.c and its replacement.
 FAULTS = {
     "alignment": added("int words[2] = {0}; flags = *(int *)((char *)words + 1);"),
     "array-bounds": added("char seen[2] = {0}; flags = seen[flags + 2];"),

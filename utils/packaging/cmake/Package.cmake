@@ -13,7 +13,7 @@ install(FILES utils/packaging/cmake/TransVerConfig.cmake ${CMAKE_BINARY_DIR}/Tra
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME transver)
-set(CPACK_PACKAGE_CONTACT "The maintainers of TransVer <nobody@transver.invalid>" CACHE STRING "Who answers for the package")
+set(CPACK_PACKAGE_CONTACT "The maintainers of TransVer <nobody@transver.invalid>" CACHE STRING "The Maintainer field of the package")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "finds violations of properties in C programs, or proves that there are none")
 set(CPACK_PACKAGE_DESCRIPTION
   "TransVer weaves a property into a C program, so that a verifier, a fuzzer or\nthe compiler can look for a violation.")
