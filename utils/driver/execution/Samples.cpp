@@ -17,7 +17,7 @@ namespace transver {
 
 namespace {
 
-constexpr size_t MaxScannedFiles = 10000;
+constexpr size_t MaxScannedFiles = 10000, MaxScannedBytes = 1 << 20;
 
 /// Maps SampleInput::Data to SampleInput::Path.
 using SampleSet = std::map<std::string, std::string>;
@@ -73,13 +73,15 @@ struct SampleCollector {
     const StringRef Name = sys::path::filename(Path);
     if (Search.OnlyDirectories && Depth && !IsTest && Name.contains('.'))
       return;
-    if (++Scanned > MaxScannedFiles || BytesRead > Search.MaxBytesRead ||
+    Scanned += IsTest || Search.OnlyDirectories || !Name.contains('.');
+    if (Scanned > MaxScannedFiles || BytesRead > Search.MaxBytesRead ||
         api::matches(Name, ".* CMake* Makefile* README* LICENSE* *.o *.a *.so "
                            "*.sh *.py *.rb *.am *.cmake *.dict *.options"))
       return;
     IsTest |= Depth && isTestName(Name);
     if (sys::fs::is_directory(Path)) {
-      if (IsTest || Depth < 2)
+      // A repository may hold several projects, each with its tests.
+      if (IsTest || Depth < (Search.OnlyDirectories ? 2 : 3))
         for (const std::string &Entry : listDirectory(Path))
           visit(Entry, IsTest, Depth + 1);
       return;
@@ -89,10 +91,15 @@ struct SampleCollector {
               StringRef(Search.LibraryNames).contains_insensitive(Extension);
     if (api::matches(Name, "*corpus.zip *seeds.zip"))
       return addArchive(Path);
-    if (uint64_t Size;
-        !IsTest || sys::fs::file_size(Path, Size) || Size > (1 << 20))
+    uint64_t Size;
+    if (!IsTest || sys::fs::file_size(Path, Size))
       return;
-    const std::string Text = readRegularFile(Path);
+    // The start of a large sample has its headers. An executable is a built test.
+    const bool IsLarge = Size > MaxScannedBytes;
+    const std::string Text =
+        readRegularFile(Path, IsLarge ? Search.MaxBytes : Size);
+    if (IsLarge && Text.find("\177ELF") == 0)
+      return;
     BytesRead += Text.size();
     // The encoding may be a format that the project reads.
     if (Extension == "uu" && Text.size() < 256)

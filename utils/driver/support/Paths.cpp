@@ -13,15 +13,14 @@ using namespace llvm;
 
 namespace transver {
 
-std::string readRegularFile(const Twine &Path) {
-  constexpr off_t MaxBytes = 64 << 20;
+std::string readRegularFile(const Twine &Path, size_t MaxBytes) {
   const int File =
       open(Path.str().c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
   if (File < 0)
     return "";
   std::string Text;
   if (struct stat Status; !fstat(File, &Status) && S_ISREG(Status.st_mode)) {
-    Text.resize(std::min(Status.st_size, MaxBytes));
+    Text.resize(std::min<size_t>(Status.st_size, MaxBytes));
     Text.resize(std::max<ssize_t>(0, read(File, Text.data(), Text.size())));
   }
   close(File);

@@ -14,9 +14,10 @@
 
 namespace transver {
 
-/// Returns up to 64 MiB of a regular file, or an empty string. Does not follow
+/// Returns up to \p MaxBytes of a regular file, or an empty string. Does not follow
 /// a symbolic link, which a program in the sandbox may have planted.
-std::string readRegularFile(const llvm::Twine &Path);
+std::string readRegularFile(const llvm::Twine &Path,
+                            size_t MaxBytes = 64 << 20);
 
 /// Returns the whole of a file that no program under test can have replaced.
 std::string readTrustedFile(const llvm::Twine &Path);
