@@ -18,6 +18,19 @@ using namespace clang;
 
 namespace transver {
 
+/// See api::Function::DataSignature.
+static std::string dataSignature(QualType Function) {
+  const auto *Prototype =
+      Function.isNull() ? nullptr : Function->getAs<FunctionProtoType>();
+  if (!Prototype || llvm::none_of(Prototype->param_types(), [](QualType T) {
+        const QualType Element = T->getPointeeType();
+        return T->isPointerType() && Element.isConstQualified() &&
+               (Element->isCharType() || Element->isVoidType());
+      }))
+    return "";
+  return Function.getCanonicalType().getAsString();
+}
+
 namespace {
 
 /// Returns the name of the function or function pointer that \p Call calls.
@@ -128,6 +141,12 @@ private:
 
   void noteCall(const CallExpr &Call) {
     const FunctionDecl *Callee = Call.getDirectCallee();
+    if (const std::string Signature =
+            Callee
+                ? ""
+                : dataSignature(Call.getCallee()->getType()->getPointeeType());
+        !Signature.empty())
+      addOnce(Facts.CalledDataSignatures, Signature);
     if (!Callee || Callee->getBuiltinID() ||
         Context.getSourceManager().isInSystemHeader(Callee->getLocation()))
       return;
@@ -440,6 +459,7 @@ std::string recordName(const RecordDecl &Record) {
 
 void collectBodyFacts(const FunctionDecl &Definition, api::Function &Facts) {
   BodyScanner(Definition, Facts).scan(Definition.getBody());
+  Facts.DataSignature = dataSignature(Definition.getType());
   Facts.Assertions = leadingAssertions(Definition);
   if (Definition.getReturnType()->isScalarType())
     Facts.Success = successCondition(Definition);

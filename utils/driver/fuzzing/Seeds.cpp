@@ -16,6 +16,9 @@ using namespace llvm;
 
 namespace transver {
 
+/// The number that selects null for a pointer that may be null.
+static constexpr int64_t UseNull = 0xff;
+
 /// Encodes a call of \p S as utils/runtime/fuzz/harness/harness-input.h specifies.
 /// \p Value returns the number and the data of each draw.
 static std::string encodeCall(
@@ -40,13 +43,16 @@ static std::string encodeCall(
   return Input;
 }
 
-/// All numbers are zero, and all buffers hold \p Data.
+/// All numbers are zero, and all buffers hold \p Data. With \p OmitsOptional, they
+/// are null where that is allowed.
 static std::string encodeCalls(ArrayRef<const api::Step *> Calls,
-                               const std::string &Data) {
+                               const std::string &Data,
+                               bool OmitsOptional = false) {
   std::string Input;
   for (const api::Step *S : Calls)
-    Input +=
-        encodeCall(*S, [&](const api::Draw &) { return std::pair(0, Data); });
+    Input += encodeCall(*S, [&](const api::Draw &D) {
+      return std::pair(OmitsOptional && D.Field == 'd' ? UseNull : 0, Data);
+    });
   return Input;
 }
 
@@ -69,7 +75,6 @@ static std::string encodeExample(const api::Harness &H,
     for (const api::Product &P : S->Products)
       Available.insert(P.Type);
     Input += encodeCall(*S, [&](const api::Draw &D) {
-      constexpr int64_t UseNull = 0xff;
       StringRef Argument = D.Parameter < Call.Arguments.size()
                                ? StringRef(Call.Arguments[D.Parameter])
                                : "";
@@ -107,10 +112,17 @@ void writeLibrarySeeds(const CheckRequest &Request, const Library &L,
 
   const auto Write = [&](const api::Step &S, ArrayRef<std::string> Data) {
     const std::vector<const api::Step *> Calls = L.Harness.sequenceFor(S);
-    for (const std::string &Sample : Data)
+    const ArrayRef<const api::Step *> Setup =
+        ArrayRef<const api::Step *>(Calls).drop_back();
+    for (const std::string &Sample : Data) {
       writeCorpusFile(Dir, encodeCalls(Calls, Sample));
+      // The constructor of a parser may reject the sample as a name or an option.
+      if (S.IsParser)
+        writeCorpusFile(Dir,
+                        encodeCalls(Setup, Sample, /*OmitsOptional=*/true) +
+                            encodeCalls(&S, Sample));
+    }
   };
-  const api::CallGraph Graph(L.Interface);
   std::multimap<size_t, const api::Step *, std::greater<>> Readers;
   for (const api::Step &S : L.Harness.Steps) {
     if (S.Entry != api::EntryKind::None)
@@ -120,9 +132,8 @@ void writeLibrarySeeds(const CheckRequest &Request, const Library &L,
     if (const auto Data =
             find_if(S.Draws, [](const api::Draw &D) { return D.Field == 'd'; });
         Data != S.Draws.end())
-      Readers.insert({Graph.reachableFrom(S.Function).size() /
-                          (Data->K == api::Draw::Kind::Buffer ? 1 : 2),
-                      &S});
+      Readers.insert(
+          {S.DataReach / (Data->K == api::Draw::Kind::Buffer ? 1 : 2), &S});
   }
   size_t Written = 0;
   for (auto It = Readers.begin(); It != Readers.end() && Written < MaxSeeds;

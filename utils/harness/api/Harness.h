@@ -75,6 +75,8 @@ struct Step {
   std::vector<unsigned> Needs; ///< The types of the objects that it draws.
   bool IsSetup = false, IsStateful = false, StoresGlobalPointers = false;
   bool ModifiesObjects = false;
+  /// If it takes data, the number of functions that this data may reach.
+  size_t DataReach = 0;
   bool IsParser = false; ///< It takes data and reaches much of the library.
   /// It uses the current element of an iterator, which may have none yet.
   bool NeedsPosition = false;

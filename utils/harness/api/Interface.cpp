@@ -169,9 +169,16 @@ Interface link(std::vector<Interface> Units) {
   return All;
 }
 
-CallGraph::CallGraph(const Interface &Library) {
+CallGraph::CallGraph(const Interface &Library, bool FollowsData) {
+  StringMap<std::vector<std::string>> BySignature;
   for (const Function &F : Library.Functions)
+    if (FollowsData && F.IsStatic)
+      BySignature[F.DataSignature].push_back(F.Name);
+  for (const Function &F : Library.Functions) {
     append_range(Callees[F.Name], F.Callees);
+    for (const std::string &Signature : F.CalledDataSignatures)
+      append_range(Callees[F.Name], BySignature[Signature]);
+  }
 }
 
 StringSet<> CallGraph::reachableFrom(StringRef Name) const {

@@ -96,7 +96,9 @@ Interface link(std::vector<Interface> Units);
 /// Answers which functions a function can call. Identifies functions by name.
 class CallGraph {
 public:
-  explicit CallGraph(const Interface &Library);
+  /// With \p FollowsData, a call that passes data through a function pointer may
+  /// reach each static function of that type.
+  explicit CallGraph(const Interface &Library, bool FollowsData = false);
   /// Returns \p Name and its transitive callees, including undefined ones.
   llvm::StringSet<> reachableFrom(llvm::StringRef Name) const;
   bool isDefined(llvm::StringRef Name) const { return Callees.count(Name); }

@@ -100,17 +100,25 @@ public:
 
 private:
   void markParsers() {
-    const auto Reach = [&](const Step &S) {
-      const bool TakesData = any_of(S.Draws, [](const Draw &D) {
+    // A parser that is a state machine keeps its next function in a pointer. Guessed
+    // targets only add parsers; they do not raise the threshold for the others.
+    const CallGraph DataFlow(Library, /*FollowsData=*/true);
+    const auto TakesBuffer = [](const Step &S) {
+      return any_of(S.Draws, [](const Draw &D) {
         return D.Field == 'd' && D.K == Draw::Kind::Buffer;
       });
-      return TakesData ? Graph.reachableFrom(S.Function).size() : 0;
     };
     size_t Most = 0;
-    for (const Step &S : H.Steps)
-      Most = std::max<size_t>(Most, Reach(S));
+    for (Step &S : H.Steps) {
+      if (any_of(S.Draws, [](const Draw &D) { return D.Field == 'd'; }))
+        S.DataReach = DataFlow.reachableFrom(S.Function).size();
+      if (TakesBuffer(S))
+        Most = std::max<size_t>(Most, Graph.reachableFrom(S.Function).size());
+    }
     for (Step &S : H.Steps)
-      S.IsParser = Reach(S) > std::max(Most / 2, Library.Functions.size() / 16);
+      S.IsParser =
+          TakesBuffer(S) &&
+          S.DataReach > std::max(Most / 2, Library.Functions.size() / 16);
   }
 
   Error addCall(const Function &F) {
