@@ -234,7 +234,10 @@ void printTables(raw_ostream &OS, const Harness &H) {
           {S.IsParser, "TV_PARSER"},
           {S.Entry == EntryKind::FuzzTarget, "TV_FUZZ_TARGET"},
           {S.Entry == EntryKind::Program, "TV_PROGRAM"},
-          {S.ModifiesObjects, "TV_UPDATES"}})
+          {S.ModifiesObjects, "TV_UPDATES"},
+          {S.ModifiesObjects &&
+               mentions(S.Name, "*reset clear rewind reinit restart"),
+           "TV_RESETS"}})
       if (IsSet)
         Flags.push_back(Name);
     OS << "\", " << (Flags.empty() ? "0" : join(Flags, " | ")) << ", "

@@ -62,6 +62,7 @@ enum {
   TV_UPDATES = 16, /* It modifies an object. */
   TV_FUZZ_TARGET = 32, /* It runs a fuzz target of the project. */
   TV_PROGRAM = 64, /* It runs a program, on a file and with a command line. */
+  TV_RESETS = 128, /* It prepares an object for another use. */
   TV_ENTRY = TV_FUZZ_TARGET | TV_PROGRAM
 };
 struct tv_step {

@@ -268,6 +268,25 @@ static int tv_add_step(struct tv_sequence *sequence, int restarts) {
   return end != at;
 }
 
+/* Appends a reset of the object that the call AT uses, and that call again. What the reset leaves
+ * behind takes no branch of its own, so coverage would not lead there one call at a time. */
+static int tv_reuse_object(struct tv_sequence *sequence, unsigned at) {
+  const struct tv_call call = sequence->calls[at];
+  const struct tv_step *reset = NULL;
+  unsigned count = 0;
+  for (const struct tv_step *step = tv_steps; step < tv_steps + tv_step_count; step++)
+    if (step->flags & TV_RESETS && step->needs[0] == call.step->needs[0] && !tv_random(++count))
+      reset = step;
+  if (!reset || !call.step->needs[0] || sequence->count + 2 > TV_MAX_CALLS)
+    return 0;
+  struct tv_call between = {.step = reset};
+  for (unsigned i = 0; reset->fields[i]; i++)
+    between.fields[i].number = reset->fields[i] == 'd' ? TV_USE_NULL : 0;
+  tv_insert_call(sequence, sequence->count, between);
+  tv_insert_call(sequence, sequence->count, call);
+  return 1;
+}
+
 static unsigned tv_random_failure(void) {
   const unsigned number = 1 + tv_random(2 << tv_random(6));
   return tv_random(2) ? TV_FAILURE(0, number)
@@ -304,6 +323,8 @@ static int tv_mutate_once(struct tv_sequence *sequence) {
   }
   if (choice < 92)
     return tv_insert_call(sequence, at + tv_random(sequence->count - at + 1), *call);
+  if (choice < 95 && tv_reuse_object(sequence, at))
+    return 1;
   if (sequence->count == 1)
     return 0;
   tv_remove_call(sequence, at);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Systematic variants of each input that has reached a new basic block, like AFL's deterministic
  * stage. The faults that they aim at take no branch of their own, so coverage gives the fuzzer no
- * hint: a truncated input, a container that is exactly full, an unchecked allocation. */
+ * hint: a truncated input, a container that is exactly full, an unchecked allocation, an incomplete
+ * reset. */
 
 enum { SWEEP_CAPACITY = 4096, SWEPT_CALLS = 4, SWEPT_PREFIXES = 128, SWEPT_ALLOCATIONS = 10 };
 
@@ -67,6 +68,18 @@ static int vary_call(struct tv_call *call, size_t *index) {
   return call->stride = 1;
 }
 
+/* Returns 0 if there are no more than INDEX variants. */
+static int vary_sequence(struct tv_sequence *sequence, size_t index) {
+  const unsigned count = sequence->count;
+  if (count && tv_reuse_object(sequence, count - 1) && selects(&index, 1))
+    return 1;
+  sequence->count = count;
+  for (unsigned back = 1; back <= SWEPT_CALLS && back <= sequence->count; back++)
+    if (vary_call(&sequence->calls[sequence->count - back], &index))
+      return 1;
+  return 0;
+}
+
 static size_t used_stack; /* In bytes, by the latest execution. */
 
 /* If a repeated substring has deepened a recursion, many more copies may overflow the stack. That
@@ -98,14 +111,12 @@ static int next_variant(struct tv_sequence *sequence) {
   if (!sweep_count || tv_random(mode >= CampaignFuzzTargets ? 4 : 2))
     return 0;
   struct tv_field *input = &sweep_queue[tv_random(sweep_count)];
-  size_t index = input->number++;
   tv_decode(input->data, input->size, &variant);
-  for (unsigned back = 1; back <= SWEPT_CALLS && back <= variant.count; back++)
-    if (vary_call(&variant.calls[variant.count - back], &index)) {
-      sequence->count = variant.count;
-      memcpy(sequence->calls, variant.calls, variant.count * sizeof *variant.calls);
-      return 1;
-    }
+  if (vary_sequence(&variant, input->number++)) {
+    sequence->count = variant.count;
+    memcpy(sequence->calls, variant.calls, variant.count * sizeof *variant.calls);
+    return 1;
+  }
   free((void *)input->data);
   *input = sweep_queue[--sweep_count];
   return 0;
