@@ -137,6 +137,8 @@ public:
     Options.Within.Deadline = Deadline;
     Options.HardDeadline = HardDeadline;
     Options.IsRequested = [&](StringRef Name) { return isRequested(Name); };
+    if (Options.Reviewed)
+      confineCostlyChecks();
     Options.IsWanted = [&](const LibraryBug &Bug) { return isWanted(Bug); };
     if (!L.Harness.Steps.empty()) {
       Expected<CampaignResult> Outcome = runCampaign(Request, L, Options);
@@ -213,18 +215,35 @@ private:
             }));
   }
 
-  /// Returns the requested properties whose violations the fuzzer would miss.
-  /// MemorySanitizer excludes AddressSanitizer. Checks of each pointer operation
-  /// slow the search for all other faults, so they must be asked for by name.
+  /// Checks of each pointer operation slow the search for all other faults. Unless
+  /// they are asked for by name, only the functions that a change edits get them.
+  std::vector<StringRef> costlyProperties() const {
+    if (!Request.checksDefaults())
+      return {};
+    return {propertyOfFault("misaligned-pointer-use"),
+            propertyOfFault("pointer-overflow")};
+  }
+
+  void confineCostlyChecks() {
+    Options.OnlyInChange = costlyProperties();
+    for (const CheckedFunction &F : All)
+      if (!Options.Reviewed->linesOf(F.Unit->Source.Files[0]).empty() &&
+          none_of(ByName.lookup(F.Name),
+                  [](const CheckedFunction *Each) { return Each->IsEdited; }))
+        Options.UnchangedFunctions.insert(F.Name);
+  }
+
+  /// Returns the requested properties that the fuzzer checks nowhere.
+  /// MemorySanitizer excludes AddressSanitizer.
   std::vector<StringRef> untestedProperties() const {
     const StringRef Uninitialized =
         propertyOfFault("use-of-uninitialized-value");
-    if (Request.checksDefaults())
-      return {Uninitialized, propertyOfFault("misaligned-pointer-use"),
-              propertyOfFault("pointer-overflow")};
-    if (is_contained(Properties, Uninitialized))
-      return {Uninitialized};
-    return {};
+    std::vector<StringRef> Untested;
+    if (Request.checksDefaults() || is_contained(Properties, Uninitialized))
+      Untested.push_back(Uninitialized);
+    if (!Options.Reviewed)
+      append_range(Untested, costlyProperties());
+    return Untested;
   }
 
   bool isRequested(StringRef Property) const {
@@ -420,8 +439,13 @@ private:
           L.AssertionFlags.empty()
               ? ""
               : ", with the assertions of " + join(L.AssertionFlags, " "));
-    if (Tested.Executions && !untestedProperties().empty())
-      outs() << "not fuzzed for: " << join(untestedProperties(), ", ") << '\n';
+    if (!Tested.Executions || untestedProperties().empty())
+      return;
+    outs() << "not fuzzed for: " << join(untestedProperties(), ", ");
+    if (!Options.OnlyInChange.empty())
+      outs() << "; in unchanged functions also "
+             << join(Options.OnlyInChange, ", ");
+    outs() << '\n';
   }
 
   const CheckRequest &Request;

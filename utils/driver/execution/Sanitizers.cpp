@@ -105,7 +105,14 @@ static constexpr std::pair<StringRef, StringRef> OptionalChecks[] = {
     {"signed-integer-overflow", "signed-integer-overflow"},
     {"unreachable", "unreachable-call"}};
 
+/// This check also fails before an invalid access in the C library, so it cannot
+/// confirm or contradict a verdict on one property.
+static constexpr std::pair<StringRef, StringRef> NullArgumentCheck = {
+    "nonnull-attribute", "invalid-null-argument"};
+
 StringRef checkOfFault(StringRef Fault) {
+  if (Fault == NullArgumentCheck.second)
+    return NullArgumentCheck.first;
   if (Fault.contains("shift"))
     return "shift";
   for (const auto &[Check, Its] : OptionalChecks)
@@ -122,6 +129,14 @@ std::string undefinedChecks(ArrayRef<std::string> Flags,
         !(Check == "signed-integer-overflow" && definesOverflow(Flags)))
       Checks.push_back(Check);
   return join(Checks, ",");
+}
+
+std::string libraryChecks(ArrayRef<std::string> Flags,
+                          function_ref<bool(StringRef)> Wanted) {
+  const std::string Checks = undefinedChecks(Flags, Wanted);
+  if (!Wanted(NullArgumentCheck.second))
+    return Checks;
+  return (Checks + (Checks.empty() ? "" : ",") + NullArgumentCheck.first).str();
 }
 
 StringRef propertyOfFault(StringRef Fault) {

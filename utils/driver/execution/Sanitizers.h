@@ -62,6 +62,11 @@ std::vector<std::string> minimalMemorySanitizerFlags();
 std::string
 undefinedChecks(llvm::ArrayRef<std::string> Flags,
                 llvm::function_ref<bool(llvm::StringRef Fault)> Wanted);
+/// The same for fuzzing a library, which also checks the arguments that must not be
+/// null.
+std::string
+libraryChecks(llvm::ArrayRef<std::string> Flags,
+              llvm::function_ref<bool(llvm::StringRef Fault)> Wanted);
 
 /// Returns the default property that \p Fault violates, or an empty string.
 /// For an instrumented program, see automatonForFault().

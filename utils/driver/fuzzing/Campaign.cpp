@@ -42,9 +42,8 @@ public:
   Campaign(Library &L, const CampaignOptions &Options,
            const TemporaryDirectory &Dir)
       : L(L), Options(Options), Dir(Dir),
-        Checks(undefinedChecks(
-            L.Units[0].Source.ClangFlags,
-            [&](StringRef Fault) { return isRequested(Fault); })),
+        Checks{checks(/*OnlyInChange=*/false), checks(/*OnlyInChange=*/true),
+               Options.Reviewed, Options.UnchangedFunctions},
         Build(L, Dir, Options.Automata, Checks, Options.Jobs,
               Options.HardDeadline),
         Faults(L, Build, Options.IsRequested("termination"), Options.Reviewed) {
@@ -228,6 +227,14 @@ private:
     return Options.IsRequested(propertyOfFault(Fault));
   }
 
+  std::string checks(bool OnlyInChange) const {
+    return libraryChecks(L.Units[0].Source.ClangFlags, [&](StringRef Fault) {
+      return isRequested(Fault) &&
+             is_contained(Options.OnlyInChange, propertyOfFault(Fault)) ==
+                 OnlyInChange;
+    });
+  }
+
   /// Returns the kinds of faults (runtime/fuzz/library/faults.h) that may
   /// violate a requested property. No time is spent on the others.
   std::string requestedFaults() const {
@@ -238,7 +245,7 @@ private:
         {"leak", "leaked"},
         {"assertion", "assertion"}};
     std::string Requested =
-        Checks.empty() ? "automaton" : "automaton arithmetic";
+        Checks.Everywhere.empty() ? "automaton" : "automaton arithmetic";
     if (Options.IsRequested("termination"))
       Requested += " hang stack";
     for (const auto &[Kind, Faults] : Kinds)
@@ -324,7 +331,8 @@ private:
                   "-reload=4",
                   "-entropic_scale_per_exec_time=1"};
     // libFuzzer's entropic schedule takes time quadratic in the corpus's size.
-    if (L.IsLarge)
+    // For a change, the supervisor chooses most inputs anyway.
+    if (L.IsLarge || Options.Reviewed)
       Run.Tuning.push_back("-entropic=0");
     std::string Log;
     uint64_t Before = 0;
@@ -387,7 +395,7 @@ private:
   Library &L;
   const CampaignOptions &Options;
   const TemporaryDirectory &Dir;
-  const std::string Checks;
+  const FuzzBuild::CheckSet Checks;
   FuzzBuild Build;
   Triage Faults;
   std::optional<WorkerSchedule> Schedule;

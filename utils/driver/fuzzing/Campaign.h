@@ -25,6 +25,10 @@ struct CampaignOptions {
   std::vector<std::string> Automata; ///< Plugin options for further oracles.
   /// Returns true for the names of the properties to check.
   std::function<bool(llvm::StringRef)> IsRequested;
+  /// Those of them that are checked only in the files that Reviewed changes, and
+  /// there not in UnchangedFunctions.
+  std::vector<llvm::StringRef> OnlyInChange;
+  std::set<std::string> UnchangedFunctions;
   std::function<bool(const LibraryBug &)> IsWanted; ///< Filters the faults.
   /// If set, receives each certain bug as soon as it is confirmed.
   std::function<void(const LibraryBug &)> OnBug;

@@ -164,6 +164,8 @@ public:
         return std::nullopt;
       readStep(*S);
     }
+    if (take("caller", 1))
+      Result.CallAddress = number(1);
     Result.ReachesChange = take("changed", 1);
     Result.IsInChange = Result.ReachesChange && number(1);
     if (!take("end", 0))

@@ -11,6 +11,7 @@
 //   call                          the step makes its call
 //   failed SITE N                 the N-th allocation of that call fails
 //   free HANDLE | result HANDLE
+//   caller ADDRESS                the fault is a call through an invalid pointer
 //   changed                       the execution has reached a changed function
 //   end
 //
@@ -30,6 +31,8 @@ namespace transver {
 struct FaultCandidate {
   std::string Kind; ///< One of `fault_names` in runtime/fuzz/library/faults.h.
   std::string Site; ///< Equal for faults at the same code address.
+  /// For a call through an invalid pointer, its address in the fuzzer; otherwise 0.
+  uint64_t CallAddress = 0;
   std::string Source;                   ///< The reproducer.
   std::vector<std::string> Calls;       ///< Its public calls, abbreviated.
   std::vector<api::CallSite> CallSites; ///< Likewise, with the drawn integers.

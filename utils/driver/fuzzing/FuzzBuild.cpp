@@ -107,7 +107,7 @@ void removeBrokenPart(api::Harness &H, StringRef Source, StringRef Line,
 } // namespace
 
 FuzzBuild::FuzzBuild(Library &L, const TemporaryDirectory &Dir,
-                     std::vector<std::string> Automata, std::string Checks,
+                     std::vector<std::string> Automata, CheckSet Checks,
                      unsigned Jobs, Clock::time_point Deadline)
     : L(L), Dir(Dir), Automata(std::move(Automata)), Checks(std::move(Checks)),
       Jobs(Jobs), Deadline(Deadline) {}
@@ -162,8 +162,8 @@ std::vector<std::string> FuzzBuild::instrumentationFlags() const {
   append_range(Flags, strictArrayFlags(L));
   if (definesOverflow(L.Units[0].Source.ClangFlags))
     Flags.push_back("-fwrapv");
-  if (!Checks.empty())
-    Flags.push_back(checkFlag(Checks));
+  if (!Checks.Everywhere.empty())
+    Flags.push_back(checkFlag(Checks.Everywhere));
   return Flags;
 }
 
@@ -186,7 +186,23 @@ std::string FuzzBuild::objectOf(size_t Unit) const {
   return Dir.file("unit" + utostr(Unit) + ".o");
 }
 
-CompilerResult FuzzBuild::compileUnit(const Compilation &Source,
+bool FuzzBuild::isChanged(size_t Unit) const {
+  return Checks.Reviewed &&
+         !Checks.Reviewed->linesOf(L.Units[Unit].file()).empty();
+}
+
+std::error_code FuzzBuild::writeIgnoreList() const {
+  // The syntax for several checks in one heading depends on Clang's version.
+  std::string Text;
+  for (const StringRef Check : split(Checks.InChange, ",")) {
+    Text += "[" + Check.str() + "]\n";
+    for (const std::string &Name : Checks.Unchanged)
+      Text += "fun:" + Name + "\n";
+  }
+  return writeWholeFile(ignoreList(), Text);
+}
+
+CompilerResult FuzzBuild::compileUnit(const Compilation &Source, bool IsChanged,
                                       const std::string &Output) const {
   std::vector<std::string> Flags = Source.ClangFlags, Options;
   if (isAssemblyFile(Source.Files[0]))
@@ -198,6 +214,10 @@ CompilerResult FuzzBuild::compileUnit(const Compilation &Source,
     (void)addProjectOptions(Source, Options);
   }
   append_range(Flags, instrumentationFlags());
+  if (IsChanged && !Checks.InChange.empty())
+    Flags.insert(Flags.end(),
+                 {checkFlag(Checks.InChange),
+                  ignoreListFlag(ignoreList(), /*FromCoverage=*/false)});
   append_range(Flags, sanitizerFlags(Sanitize::AllBlocks, {"-c"}));
   if (hasHangDetector())
     append_range(Flags, hangCompilerFlags());
@@ -225,7 +245,7 @@ bool FuzzBuild::compileUnits() {
                                  sys::path::filename(U.file()), Rank + 1,
                                  L.Units.size()),
                          "clang");
-    Compiled[I] = compileUnit(U.Source, objectOf(I));
+    Compiled[I] = compileUnit(U.Source, isChanged(I), objectOf(I));
     if (!Compiled[I].Succeeded && U.Role < UnitRole::FuzzTarget &&
         (isCXXFile(U.file()) || indexUnit(U.Source, Deadline).Succeeded))
       HasFailed = true;
@@ -458,6 +478,8 @@ Error FuzzBuild::buildFuzzer() {
   // The state of an automaton connects calls that are otherwise independent.
   for (api::Step &S : L.Harness.Steps)
     S.IsStateful |= !Automata.empty();
+  if (const std::error_code Failure = writeIgnoreList())
+    return errorCodeToError(Failure);
   if (!compileUnits() && !std::exchange(L.AssertionFlags, {}).empty())
     compileUnits();
   if (isOver(Deadline))
@@ -495,19 +517,19 @@ Error FuzzBuild::buildFuzzer() {
 std::vector<std::string> FuzzBuild::objectsOf(ArrayRef<size_t> Units,
                                               const Variant &Code) const {
   std::vector<std::string> Objects;
-  std::vector<std::pair<Compilation, std::string>> Missing;
-  const auto AddOld = [&](const Compilation &Source,
+  std::vector<std::tuple<Compilation, bool, std::string>> Missing;
+  const auto AddOld = [&](const Compilation &Source, bool IsChanged,
                           const std::string &Object) {
     if (const std::optional<Compilation> Old = Code.BaseOf->inBase(Source);
         Old && !sys::fs::exists(Objects.emplace_back(Object)))
-      Missing.emplace_back(*Old, Object);
+      Missing.emplace_back(*Old, IsChanged, Object);
   };
   for (const size_t I : Units) {
     const Compilation &Source = L.Units[I].Source;
     const std::vector<std::string> &Inputs = Compiled[I].Inputs;
     if (Code.BaseOf && (Inputs.empty() || Code.BaseOf->touches(Inputs) ||
                         Code.BaseOf->changesFlagsOf(Source)))
-      AddOld(Source, objectOf(I) + "-base.o");
+      AddOld(Source, isChanged(I), objectOf(I) + "-base.o");
     else if (!Code.PlainFile.empty() &&
              any_of(Inputs, [&](const std::string &File) {
                return sys::fs::equivalent(File, Code.PlainFile);
@@ -522,10 +544,11 @@ std::vector<std::string> FuzzBuild::objectsOf(ArrayRef<size_t> Units,
     if (const auto Old =
             Code.BaseOf->inBase(L.sourceLike(Code.BaseOf->Deleted[I]));
         Old && !mayDefine(readTrustedFile(Old->Files[0]), "main"))
-      AddOld(L.sourceLike(Code.BaseOf->Deleted[I]),
+      AddOld(L.sourceLike(Code.BaseOf->Deleted[I]), /*IsChanged=*/true,
              Dir.file("deleted" + utostr(I) + ".o"));
   inParallel(Missing.size(), Jobs, [&](size_t I) {
-    compileUnit(Missing[I].first, Missing[I].second);
+    const auto &[Source, IsChanged, Object] = Missing[I];
+    compileUnit(Source, IsChanged, Object);
   });
   erase_if(Objects,
            [](const std::string &Path) { return !sys::fs::exists(Path); });

@@ -24,11 +24,21 @@ namespace transver {
 
 class FuzzBuild {
 public:
+  /// The optional checks of the sanitizers, as results of libraryChecks().
+  struct CheckSet {
+    std::string Everywhere;
+    /// Further checks for both versions of the files that Reviewed changes, except
+    /// for the functions in Unchanged.
+    std::string InChange;
+    const Change *Reviewed = nullptr;
+    std::set<std::string> Unchanged;
+  };
+
   /// \p Automata are the plugin options for the properties to weave in. \p L
   /// and \p Dir must outlive this object. Compilers are ended at \p Deadline.
   FuzzBuild(Library &L, const TemporaryDirectory &Dir,
-            std::vector<std::string> Automata, std::string Checks,
-            unsigned Jobs, Clock::time_point Deadline);
+            std::vector<std::string> Automata, CheckSet Checks, unsigned Jobs,
+            Clock::time_point Deadline);
 
   /// Builds fuzzer(). Removes from the harness the steps that do not compile or
   /// link, and from the library the flags that do not work.
@@ -73,7 +83,10 @@ private:
   runCompiler(std::vector<std::string> Flags, const std::string &Output,
               Caching Cache,
               llvm::ArrayRef<std::string> PluginOptions = {}) const;
-  CompilerResult compileUnit(const Compilation &Source,
+  bool isChanged(size_t Unit) const;
+  std::string ignoreList() const { return Dir.file("unchanged.txt"); }
+  std::error_code writeIgnoreList() const;
+  CompilerResult compileUnit(const Compilation &Source, bool IsChanged,
                              const std::string &Output) const;
   std::string objectOf(size_t Unit) const;
   /// Returns false if our flags break a unit of the library or of a program.
@@ -93,7 +106,7 @@ private:
   Library &L;
   const TemporaryDirectory &Dir;
   const std::vector<std::string> Automata;
-  const std::string Checks; ///< A result of undefinedChecks().
+  const CheckSet Checks;
   const unsigned Jobs;
   const Clock::time_point Deadline;
   std::vector<CompilerResult> Compiled; ///< For each unit.

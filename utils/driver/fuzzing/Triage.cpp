@@ -184,7 +184,8 @@ void Triage::readStacks(const SanitizerReport &Fault, LibraryBug &Bug) const {
            (Graph.isDefined(Frame.FunctionName) ||
             Build.hasSource(Frame.FileName));
   };
-  const auto FollowsEdit = [&](const DILineInfo &Frame) {
+  const auto FollowsEdit = [&](const std::string &Executable,
+                               const DILineInfo &Frame) {
     if (!Reviewed)
       return false;
     // Line tables have no StartLine. A function's first line is left out, because
@@ -192,29 +193,32 @@ void Triage::readStacks(const SanitizerReport &Fault, LibraryBug &Bug) const {
     unsigned First = Frame.Line;
     if (Frame.StartAddress)
       if (const auto Entry = expectedToOptional(Symbolizer.symbolizeCode(
-              Build.reproducer(),
+              Executable,
               {*Frame.StartAddress, object::SectionedAddress::UndefSection})))
         First = std::min(First, Entry->Line + 1);
     return any_of(Reviewed->linesOf(Frame.FileName), [&](const Lines &Part) {
       return Part.meets({First, Frame.Line});
     });
   };
+  const auto AddFrames = [&](const std::string &Executable, uint64_t Address) {
+    const auto Inlined = expectedToOptional(Symbolizer.symbolizeInlinedCode(
+        Executable, {Address, object::SectionedAddress::UndefSection}));
+    for (unsigned I = 0; Inlined && I < Inlined->getNumberOfFrames(); ++I)
+      if (const DILineInfo &Frame = Inlined->getFrame(I); IsOwn(Frame)) {
+        Bug.FollowsEdit |= FollowsEdit(Executable, Frame);
+        Bug.Stacks.back().Frames.push_back(
+            {relativeTo(realPath("."), realPath(Frame.FileName)),
+             Frame.FunctionName, Frame.Line ? Frame.Line : Frame.StartLine});
+      }
+  };
   for (const auto &[Title, Frames] : Fault.Stacks) {
-    CallStack &Stack = Bug.Stacks.emplace_back(CallStack{Title, {}});
+    Bug.Stacks.push_back({Title, {}});
+    // The target of the call has no frame, so the sanitizer skips its caller.
+    if (Fault.IsNullCall && Bug.Trigger.CallAddress && Bug.Stacks.size() == 1)
+      AddFrames(Build.fuzzer(), Bug.Trigger.CallAddress);
     for (const SanitizerReport::Frame &At :
          ArrayRef<SanitizerReport::Frame>(Frames).take_front(48))
-      if (const auto Inlined =
-              expectedToOptional(Symbolizer.symbolizeInlinedCode(
-                  Build.reproducer(),
-                  {At.Address, object::SectionedAddress::UndefSection})))
-        for (unsigned I = 0; I < Inlined->getNumberOfFrames(); ++I)
-          if (const DILineInfo &Frame = Inlined->getFrame(I); IsOwn(Frame)) {
-            Bug.FollowsEdit |= FollowsEdit(Frame);
-            Stack.Frames.push_back(
-                {relativeTo(realPath("."), realPath(Frame.FileName)),
-                 Frame.FunctionName,
-                 Frame.Line ? Frame.Line : Frame.StartLine});
-          }
+      AddFrames(Build.reproducer(), At.Address);
   }
 }
 
@@ -319,6 +323,10 @@ Triage::reproduce(const FaultCandidate &Candidate,
             : propertyOfFault(Fault.IsNull && Fault.CrashAddress
                                   ? "null-pointer-use"
                                   : Fault.Fault);
+    // The crash that follows is the better report of this null pointer.
+    if (Fault.IsNull && Fault.Tool == SanitizerReport::Undefined &&
+        Logged.back().IsNull && Logged.back().CrashAddress)
+      continue;
     // The candidate is minimal only for its own kind of fault.
     if (Property.empty() || (IsHang && Property != "termination") ||
         (Fault.Tool == SanitizerReport::Undefined
@@ -338,7 +346,8 @@ Triage::reproduce(const FaultCandidate &Candidate,
     if (Fault.IsWarning)
       Bug.Trigger.Doubt =
           "the loop at line " + utostr(Fault.Line) + " may still end";
-    if (Fault.IsNullCall && Candidate.FailedAllocation.empty())
+    if (Fault.IsNullCall && Candidate.FailedAllocation.empty() &&
+        Candidate.Entry.empty())
       Bug.Trigger.Doubt = "the caller may have to provide this callback";
     Bug.MayEnd = IsTimeout || Fault.IsWarning;
     if (Bug.Stacks[0].Frames.empty()) {

@@ -26,6 +26,7 @@ static struct outcome {
   struct fault faults[MAX_FAULTS];
   unsigned count;
   int is_abandoned, is_slow, is_huge, has_exited;
+  uintptr_t invalid_call; /* An address in the call through an invalid pointer, or 0. */
 } outcome;
 
 static jmp_buf recovery;
@@ -255,8 +256,10 @@ static void __transver_on_signal(int number, siginfo_t *info, void *context) {
   const mcontext_t *registers = &((ucontext_t *)context)->uc_mcontext;
 #if defined(__x86_64__)
   const uintptr_t stack = registers->gregs[REG_RSP], code = registers->gregs[REG_RIP];
+  const uintptr_t *return_address = (const uintptr_t *)stack;
 #elif defined(__aarch64__)
   const uintptr_t stack = registers->sp, code = registers->pc;
+  const uintptr_t *return_address = (const uintptr_t *)&registers->regs[30];
 #endif
   const uintptr_t address = (uintptr_t)info->si_addr;
   if (number == SIGALRM) {
@@ -277,9 +280,10 @@ static void __transver_on_signal(int number, siginfo_t *info, void *context) {
     tv_in_call = 0;
     if (number == SIGSEGV && address + 4096 - stack < 1 << 20)
       add_fault(STACK, unwind(CYCLE));
+    else if (number == SIGSEGV && code == address) /* Unrelated calls have the target null. */
+      add_fault(MEMORY, extend_site(0, outcome.invalid_call = *return_address - 1));
     else if (number != SIGABRT)
-      add_fault(MEMORY, code == address || is_in_library((void *)code) ? extend_site(0, code)
-                                                                       : unwind(WITH_CALLER));
+      add_fault(MEMORY, is_in_library((void *)code) ? extend_site(0, code) : unwind(WITH_CALLER));
   }
   abandon_at(stack);
 }

@@ -120,6 +120,7 @@ static void find_leaks(void) {
 /* Runs SEQUENCE for at most LIMIT ticks, sets `outcome`, and restores the initial state. */
 static void execute(const struct tv_sequence *sequence, unsigned limit) {
   outcome.count = outcome.is_abandoned = outcome.is_slow = outcome.has_exited = 0;
+  outcome.invalid_call = 0;
   FILE *const latest_stream = *open_streams;
   start_tick = ticks;
   tick_limit = mode >= CampaignFuzzTargets && limit < LONG_LIMIT ? limit * ENTRY_FACTOR : limit;
@@ -214,6 +215,8 @@ static void write_trace(const struct tv_sequence *sequence, struct fault fault, 
            (unsigned long long)fault.site + fault.proximity, chosen);
   memset(__start___sancov_cntrs, 0, block_count);
   execute(sequence, limit_for(fault));
+  if (outcome.invalid_call)
+    TV_TRACE("caller %llu", (unsigned long long)outcome.invalid_call);
   if (proximity_to_change())
     TV_TRACE("changed %d", fault.is_in_change);
   TV_TRACE("end");
