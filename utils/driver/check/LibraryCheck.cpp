@@ -290,12 +290,15 @@ private:
     } else if (Bug.Property == "termination") {
       Command = shellWord(DriverPath + "-cc") + " --property termination";
     }
-    // Other undefined behavior on the way must not end the run early.
+    // Other undefined behavior on the way must not end the run early. The command
+    // checks all functions, also if the fuzzer has checked only the changed ones.
+    const bool IsFirst =
+        Bug.IsFirstOfCheck && !is_contained(Options.OnlyInChange, Bug.Property);
     std::vector<std::string> Words = {
         "-g", "-w", "-Wl,-zmuldefs",
         Bug.Check.empty() ? sanitizerFlags(Sanitize::Addresses)[0]
                           : checkFlag(Bug.Check)};
-    if (!Bug.Check.empty() && Bug.IsFirstOfCheck)
+    if (!Bug.Check.empty() && IsFirst)
       append_range(Words,
                    sanitizerFlags(Sanitize::StopAtFirst, strictArrayFlags(L)));
     append_range(Words, Bug.Trigger.LinkFlags);
@@ -305,8 +308,7 @@ private:
     V.Test =
         formatv("// {0}:{1}: {2}\n// Run: {3} && {4}\n{5}", Bug.Where.File,
                 Bug.Where.Line, V.Alarm.Events[0].Operation, Command,
-                Bug.IsFirstOfCheck ? "./a.out"
-                                   : "! ./a.out 2>&1 | grep 'runtime error'",
+                IsFirst ? "./a.out" : "! ./a.out 2>&1 | grep 'runtime error'",
                 Bug.Trigger.Source);
     if (Options.Reviewed)
       V.Test = Options.Reviewed->movePaths(V.Test, Options.Reviewed->Root);

@@ -32,7 +32,8 @@ bool fromJSON(const json::Value &V, TypeKind &Kind, json::Path P) {
     const json::Array *A = V.getAsArray();                                     \
     size_t I = 0;                                                              \
     const auto Read = [&](auto &Field) {                                       \
-      return I < A->size() && fromJSON((*A)[I++], Field, P);                   \
+      const size_t Own = I++; \
+ return Own < A->size() && fromJSON((*A)[Own], Field, P);                   \
     };                                                                         \
     return A
 #define FIELD(TYPE, NAME) && Read(S.NAME)
