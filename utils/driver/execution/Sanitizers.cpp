@@ -133,7 +133,7 @@ std::string undefinedChecks(ArrayRef<std::string> Flags,
 
 std::string libraryChecks(ArrayRef<std::string> Flags,
                           function_ref<bool(StringRef)> Wanted) {
-  const std::string Checks = undefinedChecks(Flags, Wanted);
+  std::string Checks = undefinedChecks(Flags, Wanted);
   if (!Wanted(NullArgumentCheck.second))
     return Checks;
   return (Checks + (Checks.empty() ? "" : ",") + NullArgumentCheck.first).str();

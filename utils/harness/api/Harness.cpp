@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "harness/api/Harness.h"
+#include "harness/api/Names.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;

@@ -4,6 +4,7 @@
 #include "harness/api/Interface.h"
 #include "harness/api/Names.h"
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/StringExtras.h"
 #include <map>
 
 using namespace llvm;
@@ -32,14 +33,13 @@ bool fromJSON(const json::Value &V, TypeKind &Kind, json::Path P) {
     const json::Array *A = V.getAsArray();                                     \
     size_t I = 0;                                                              \
     const auto Read = [&](auto &Field) {                                       \
-      const size_t Own = I++; \
- return Own < A->size() && fromJSON((*A)[Own], Field, P);                   \
+      const size_t Own = I++;                                                  \
+      return Own < A->size() && fromJSON((*A)[Own], Field, P);                 \
     };                                                                         \
     return A
 #define FIELD(TYPE, NAME) && Read(S.NAME)
 #define END ; }
 #include "harness/api/Interface.def"
-#include "llvm/ADT/StringExtras.h"
 // clang-format on
 
 const Type &pointee(const Type &T) {
