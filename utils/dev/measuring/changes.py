@@ -5,7 +5,7 @@ usage: measure changes [OPTION]... FOLDER [--fixes COMMIT...] [--harmless COMMIT
 
 Run it in the project's Git work tree, which must have no uncommitted changes. FOLDER has the compile_commands.json.
 A fix is reverted on top of HEAD, and should fail the job. A harmless commit is reverted and then applied again, and
-should pass. The work tree is restored afterwards.
+should pass. A run is interrupted at its first error. The work tree is restored afterwards.
 
 Your cache is used, so warm it with `transver check -p FOLDER`. Before that, commit the removal of the fixes' regression
 tests, or they become seeds.
@@ -13,7 +13,11 @@ tests, or they become seeds.
 import contextlib
 import os
 import pathlib
+import re
 import shlex
+import signal
+import subprocess
+import tempfile
 import time
 
 import harness
@@ -41,6 +45,21 @@ def pull_request(commit, paths, is_fix):
         git("checkout", "--force", branch or head)
 
 
+def check(command):
+    """Returns the result of the command, and the first error that it prints."""
+    out, error = "", ""
+    with tempfile.TemporaryFile("w+", errors="replace") as err:
+        with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=err, text=True,
+                              errors="replace") as process:
+            for line in process.stdout:
+                out += line
+                if not error and re.match(r"\S+ error: .*\]$", line):
+                    error = line.strip()
+                    process.send_signal(signal.SIGINT)
+        err.seek(0)
+        return harness.Result(process.returncode, out, err.read()), error
+
+
 def main():
     parser = harness.parser(__doc__)
     parser.add_argument("--fixes", nargs="+", default=[], metavar="COMMIT")
@@ -53,14 +72,14 @@ def main():
     if git("status", "--porcelain", "--untracked-files=no"):
         raise harness.Fail("the work tree has uncommitted changes")
     command = [harness.Tools(args.build).transver, "check", "-p", args.folder, "--changed-since", "HEAD", *args.options]
-    print("| Commit | Kind | Job | Time |\n|---|---|---|---:|")
+    print("| Commit | Kind | Job | Time | First error |\n|---|---|---|---:|---|")
     for is_fix, commits in (True, args.fixes), (False, args.harmless):
         for commit in commits:
             with pull_request(commit, args.only, is_fix):
                 start = time.monotonic()
-                done = harness.run(command, None)
+                done, error = check(command)
                 seconds = time.monotonic() - start
-            if harness.verdict(done) == "error":
+            if not error and harness.verdict(done) == "error":
                 raise harness.Fail(f"{commit}: {shlex.join(map(str, command))}\n{done.err}")
-            job = "fails" if harness.verdict(done) == "false" else "passes"
-            print(f"| {commit} | {'reverted fix' if is_fix else 'harmless'} | {job} | {seconds:.0f} s |", flush=True)
+            job = "fails" if error or harness.verdict(done) == "false" else "passes"
+            print(f"| {commit} | {'reverted fix' if is_fix else 'harmless'} | {job} | {seconds:.0f} s | {error} |", flush=True)

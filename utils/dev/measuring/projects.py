@@ -62,11 +62,11 @@ def watch(command, cache):
     return "\n".join(line.split("\r")[-1] for line in lines), fuzzes_after, max(samples)
 
 
-def measure(tools, folder, options, work):
+def measure(tools, folder, options, work, cache):
     """Prints the project's row, and returns its errors."""
     report = pathlib.Path(work, "report.json")
     command = [tools.transver, "check", "-p", folder, *options, "--json", report]
-    output, fuzzes_after, memory = watch(command, work)
+    output, fuzzes_after, memory = watch(command, cache)
     if not report.exists():
         raise harness.Fail(f"no report from {shlex.join(map(str, command))}\n{output}")
     units = loops.checked_units(folder, json.loads(report.read_text()))
@@ -81,8 +81,11 @@ def measure(tools, folder, options, work):
 def main():
     parser = harness.parser(__doc__)
     parser.add_argument("--options", type=shlex.split, default=[], help="for `check`, such as '--property termination'")
+    parser.add_argument("--cache", type=pathlib.Path, help="a new directory to keep the cache in, as for `measure changes`")
     parser.add_argument("folders", nargs="+", type=pathlib.Path)
     args = parser.parse_args()
+    if args.cache and args.cache.exists():
+        raise harness.Fail(f"{args.cache} exists, so the cache would not be empty")
     tools = harness.Tools(args.build)
     os.environ.pop("TRANSVER_VERIFY")
     print("| Project | `gcc -O1` | Fuzzing starts | Memory | Lines covered | Errors |")
@@ -90,5 +93,5 @@ def main():
     errors = []
     for folder in args.folders:
         with tempfile.TemporaryDirectory() as work:
-            errors += measure(tools, folder, args.options, work)
+            errors += measure(tools, folder, args.options, work, args.cache.resolve() if args.cache else work)
     print("", *errors, sep="\n")
