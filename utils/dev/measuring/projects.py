@@ -4,8 +4,9 @@
 usage: measure projects [OPTION]... FOLDER...
 
 Each folder has a compile_commands.json, and is checked with an empty cache. The baseline is `gcc -O1` on the checked
-units, without linking. Memory is the proportional set size of all processes, sampled every 2 s. The errors are listed
-after the table, since only a reader can tell the false ones.
+units, without linking. Memory is the proportional set size of all processes, sampled every 2 s. For a second start, a
+variable is temporarily appended to the largest unit. The outputs follow the table, since only a reader can tell which
+errors are false.
 """
 import collections
 import contextlib
@@ -16,6 +17,7 @@ import pty
 import re
 import select
 import shlex
+import signal
 import subprocess
 import tempfile
 import termios
@@ -23,6 +25,9 @@ import time
 
 import harness
 import loops
+
+# The times are in seconds from the start, and None if the event did not occur.
+Run = collections.namedtuple("Run", "output first_output fuzzes_after seconds megabytes")
 
 
 def megabytes(root):
@@ -40,12 +45,12 @@ def megabytes(root):
     return kilobytes // 1024
 
 
-def watch(command, cache):
-    """Returns the command's output, the seconds until it fuzzes (or None), and its peak memory."""
+def watch(command, cache, until_fuzzing=False):
+    """Returns the Run of a command."""
     # Only a terminal gets the status line, which shows when fuzzing starts.
     screen, terminal = pty.openpty()
     termios.tcsetwinsize(terminal, (50, 250))
-    start, shown, fuzzes_after, samples = time.monotonic(), b"", None, []
+    start, shown, first_output, fuzzes_after, samples = time.monotonic(), b"", None, None, []
     with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=terminal, stderr=terminal,
                           env=dict(os.environ, TERM="xterm", NO_COLOR="1", XDG_CACHE_HOME=cache)) as process:
         os.close(terminal)
@@ -55,27 +60,45 @@ def watch(command, cache):
                     samples.append(megabytes(process.pid))
                 if select.select([screen], [], [], 1)[0]:
                     shown += os.read(screen, 4096)
+                    first_output = first_output or time.monotonic() - start
                     if not fuzzes_after and re.search(rb"libfuzzer: \d", shown[-8192:]):
                         fuzzes_after = time.monotonic() - start
+                        if until_fuzzing:
+                            process.send_signal(signal.SIGINT)
+    seconds = time.monotonic() - start
     os.close(screen)
     lines = re.sub(r"\x1b\[[0-9;]*[A-Za-z]", "", shown.decode(errors="replace")).split("\r\n")
-    return "\n".join(line.split("\r")[-1] for line in lines), fuzzes_after, max(samples)
+    return Run("\n".join(line.split("\r")[-1] for line in lines), first_output, fuzzes_after, seconds, max(samples))
+
+
+@contextlib.contextmanager
+def edited(units):
+    """Changes the largest of the units, and restores it afterwards."""
+    path = max((pathlib.Path(unit["directory"], unit["file"]) for unit in units), key=lambda path: path.stat().st_size)
+    text = path.read_bytes()
+    try:
+        path.write_bytes(text + b"\nint edited_for_measurement;\n")
+        yield
+    finally:
+        path.write_bytes(text)
 
 
 def measure(tools, folder, options, work, cache):
-    """Prints the project's row, and returns its errors."""
+    """Prints the project's row, and returns the output of its check."""
     report = pathlib.Path(work, "report.json")
     command = [tools.transver, "check", "-p", folder, *options, "--json", report]
-    output, fuzzes_after, memory = watch(command, cache)
+    run = watch(command, cache)
     if not report.exists():
-        raise harness.Fail(f"no report from {shlex.join(map(str, command))}\n{output}")
+        raise harness.Fail(f"no report from {shlex.join(map(str, command))}\n{run.output}")
     units = loops.checked_units(folder, json.loads(report.read_text()))
     baseline = loops.time_build(units, "gcc", "-O1", "-c", "-o", os.devnull)
-    coverage = re.search(r"^fuzzed for .* (\d+ of \d+) lines", output, re.M)
-    errors = re.findall(r"^\S+ error: .*\]$|^\S+ \S+ violated: .*", output, re.M)
-    start = f"{fuzzes_after:.1f} s" if fuzzes_after else "never"
-    print(f"| {folder} | {baseline:.1f} s | {start} | {memory:,} MB | {coverage[1] if coverage else 0} | {len(errors)} |", flush=True)
-    return errors
+    with edited(units):
+        restart = watch(command, cache, until_fuzzing=True).fuzzes_after
+    coverage = re.search(r"^fuzzed for .* (\d+ of \d+) lines", run.output, re.M)
+    errors = re.findall(r"^\S+ error: .*\]$|^\S+ \S+ violated: .*", run.output, re.M)
+    times = (f"{seconds:.1f} s" if seconds else "never" for seconds in (run.first_output, baseline, run.fuzzes_after, restart, run.seconds))
+    print(f"| {folder} | {' | '.join(times)} | {run.megabytes:,} MB | {coverage[1] if coverage else 0} | {len(errors)} |", flush=True)
+    return run.output
 
 
 def main():
@@ -88,10 +111,10 @@ def main():
         raise harness.Fail(f"{args.cache} exists, so the cache would not be empty")
     tools = harness.Tools(args.build)
     os.environ.pop("TRANSVER_VERIFY")
-    print("| Project | `gcc -O1` | Fuzzing starts | Memory | Lines covered | Errors |")
-    print("|---|" + "---:|" * 5)
-    errors = []
+    print("| Project | First output | `gcc -O1` | Fuzzing starts | After an edit | Total | Memory | Lines covered | Errors |")
+    print("|---|" + "---:|" * 8)
+    outputs = []
     for folder in args.folders:
         with tempfile.TemporaryDirectory() as work:
-            errors += measure(tools, folder, args.options, work, args.cache.resolve() if args.cache else work)
-    print("", *errors, sep="\n")
+            outputs.append(measure(tools, folder, args.options, work, args.cache.resolve() if args.cache else work))
+    print("", *outputs, sep="\n")
