@@ -133,6 +133,9 @@ private:
     const Expr *Value = E.IgnoreParenCasts();
     if (Expr::EvalResult Number; Value->EvaluateAsInt(Number, Context))
       return std::to_string(Number.Val.getInt().extOrTrunc(64).getSExtValue());
+    if (const auto *F =
+            dyn_cast_or_null<FunctionDecl>(Value->getReferencedDeclOfCallee()))
+      return '&' + F->getNameAsString();
     if (const VarDecl *V = variableOf(Value); V && V->getAnyInitializer())
       Value = V->getAnyInitializer()->IgnoreParenCasts();
     const auto *Text = dyn_cast<StringLiteral>(Value);

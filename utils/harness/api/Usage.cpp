@@ -19,17 +19,28 @@ void Usage::addClient(const Interface &Client, const Harness &H) {
   StringMap<const Function *> Local;
   for (const Function &F : Client.Functions)
     Local[F.Name] = &F;
+  const auto IsPublic = [&](const CallSite &Call) {
+    return H.findStep(Call.Callee) || H.Skipped.count(Call.Callee);
+  };
   const std::function<void(const Function &, size_t)> Append =
       [&](const Function &F, size_t Depth) {
         for (const CallSite &Call :
              ArrayRef<CallSite>(F.Calls).take_front(MaxCalls))
-          if (H.findStep(Call.Callee) || H.Skipped.count(Call.Callee))
+          if (IsPublic(Call))
             Examples.back().push_back(Call);
           else if (Local.count(Call.Callee) && Depth < MaxDepth &&
                    Examples.back().size() < MaxCalls)
             Append(*Local[Call.Callee], Depth + 1);
       };
   for (const Function &F : Client.Functions) {
+    for (const CallSite &Call : F.Calls) {
+      if (!IsPublic(Call))
+        continue;
+      Callers[Call.Callee].insert(F.Name);
+      for (StringRef Argument : Call.Arguments)
+        if (Argument.consume_front("&"))
+          Callbacks.insert(Argument);
+    }
     // A function with a parameter usually continues what its caller has begun.
     if (H.findStep(F.Name) || any_of(F.Parameters, [](const Variable &P) {
           return pointsTo(P.Ty, TypeKind::Record);
@@ -91,11 +102,20 @@ std::string Usage::findUnusualArgument(const CallSite &Call) const {
   return "";
 }
 
+std::string Usage::findMissingCallback(const CallSite &Call) const {
+  const auto It = Callers.find(Call.Callee);
+  if (It == Callers.end() || It->second.size() < MinSupport ||
+      !all_of(It->second.keys(),
+              [&](StringRef Caller) { return Callbacks.contains(Caller); }))
+    return "";
+  return "the project calls " + Call.Callee + "() only from callbacks";
+}
+
 std::string Usage::findDeviation(const Sequence &Calls) const {
   for (size_t I = 0; I < Calls.size(); ++I)
     for (const std::string &Reason :
          {findMissingCall(ArrayRef<CallSite>(Calls).take_front(I + 1)),
-          findUnusualArgument(Calls[I])})
+          findUnusualArgument(Calls[I]), findMissingCallback(Calls[I])})
       if (!Reason.empty())
         return Reason;
   return "";

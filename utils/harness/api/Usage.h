@@ -34,8 +34,13 @@ public:
 private:
   std::string findMissingCall(llvm::ArrayRef<CallSite> Prefix) const;
   std::string findUnusualArgument(const CallSite &Call) const;
+  std::string findMissingCallback(const CallSite &Call) const;
 
   std::vector<Sequence> Examples;
+  /// The clients' functions that call a public function directly, by its name.
+  llvm::StringMap<llvm::StringSet<>> Callers;
+  /// The functions that clients pass to public functions.
+  llvm::StringSet<> Callbacks;
 };
 
 } // namespace transver::api
