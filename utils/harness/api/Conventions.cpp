@@ -424,6 +424,8 @@ private:
       C.set("TV_MODIFIED",
             !IsConst && (F.Effects & ModifiesObjects || Uses & Written));
       C.set("TV_FREED", Uses & Freed || C.R == Role::ObjectInOut);
+      // The function may expect an array, such as one that ends with a sentinel.
+      C.set("TV_GUESSED", Uses & Indexed && !(Uses & Cleared));
       // A function that frees nothing may leave that to the real destructor.
       const bool IsLast = F.Effects & Deallocates &&
                           (isDefiniteDestructorName(F.Name) ||

@@ -94,6 +94,8 @@ void *tv_object(int type, int flags) {
   }
   struct tv_handle *h = candidates[field.number % count];
   *tv_arguments_end++ = (struct tv_argument){h, flags};
+  if (flags & TV_GUESSED && h->block)
+    tv_blocks[h->block].is_guessed = 1;
   TV_TRACE("object %d", (int)(h - tv_handles));
   return h->pointer;
 }
