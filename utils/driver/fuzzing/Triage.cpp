@@ -104,7 +104,12 @@ static bool seemsLegal(const FaultCandidate &C, const api::Usage &Usage) {
   if (!C.ExtremeArgument.empty() ||
       (C.HasGuessedBuffer && C.FailedAllocation.empty()))
     return false;
+  // The harness ignores results, so it may call a parser that has failed or finished.
+  StringSet<> Called;
+  for (const api::CallSite &Call : C.CallSites)
+    Called.insert(Call.Callee);
   if (C.CallSites.size() <= MaxParsingCalls &&
+      Called.size() == C.CallSites.size() &&
       (C.ParsedBytes >= MinParsedBytes || !C.FailedAllocation.empty()))
     return true;
   return C.CallSites.size() > 1 && !C.HasData &&
