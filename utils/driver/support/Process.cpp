@@ -65,11 +65,18 @@ static int watchExit([[maybe_unused]] pid_t Child) {
 #endif
 }
 
-/// Sets up the forked child process and replaces it with the program \p Argv.
-/// On failure, writes errno to \p Pipe and exits.
-[[noreturn]] static void become(char *const *Argv, char *const *Environment,
-                                const char *Dir, const char *Log,
-                                uint64_t Memory, int Nice, int Pipe) {
+/// Starts the program \p Argv in a new process group, and returns its ID or -1.
+/// If the program cannot run, the child writes errno to \p Pipe and exits.
+///
+/// fork() would copy the page tables of a large project's index for each compiler,
+/// and posix_spawn() cannot set limits. The child shares this process's memory, so
+/// it may only make system calls.
+// NOLINTBEGIN(clang-analyzer-*fork,bugprone-unsafe-functions)
+LLVM_ATTRIBUTE_NOINLINE static pid_t
+spawn(char *const *Argv, char *const *Environment, const char *Dir,
+      const char *Log, uint64_t Memory, int Nice, int Pipe) {
+  if (const pid_t Child = vfork())
+    return Child;
   setpgid(0, 0);
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   for (int Signal : {SIGINT, SIGTERM, SIGHUP, SIGPIPE})
@@ -93,6 +100,7 @@ static int watchExit([[maybe_unused]] pid_t Child) {
     _exit(126);
   _exit(127);
 }
+// NOLINTEND(clang-analyzer-*fork,bugprone-unsafe-functions)
 
 ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
                          StringRef Log, Limits Within,
@@ -108,8 +116,6 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
       (void)sys::fs::remove(Log);
     return {CutShort(), 0, {}};
   }
-  // Allocate everything before fork(), since another thread may hold the
-  // allocator's lock.
   std::vector<char *> Argv, Variables;
   for (const std::string &Arg : Command)
     Argv.push_back(const_cast<char *>(Arg.c_str()));
@@ -133,10 +139,8 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
     Result.Reason = std::strerror(errno);
     return Result;
   }
-  pid_t Child = fork();
-  if (Child == 0)
-    become(Argv.data(), Variables.data(), In.c_str(), Out.c_str(),
-           Within.Memory, Within.Nice, Pipe[1]);
+  const pid_t Child = spawn(Argv.data(), Variables.data(), In.c_str(),
+                            Out.c_str(), Within.Memory, Within.Nice, Pipe[1]);
   int ForkError = errno;
   close(Pipe[1]);
   if (Child < 0) {
@@ -144,9 +148,6 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
     Result.Reason = std::strerror(ForkError);
     return Result;
   }
-  // Both parent and child set the process group, so that it exists whichever
-  // runs first.
-  setpgid(Child, Child);
   int Error = 0;
   ssize_t Got = read(Pipe[0], &Error, sizeof Error);
   close(Pipe[0]);
