@@ -125,7 +125,9 @@ FuzzBuild::runCompiler(std::vector<std::string> Flags,
                        ArrayRef<std::string> PluginOptions) const {
   Flags = lenientFlags(Flags);
   Flags.insert(Flags.end(), {"-o", Output});
-  if (!is_contained(Flags, RequireDeclarations))
+  if (const auto It = find(Flags, RequireDeclarations); It != Flags.end())
+    Flags.insert(It, "-Wno-everything");
+  else
     Flags.push_back("-w");
   const std::string Clang = clangPath(L.Units[0].Source.Clang);
   std::vector<std::string> Command(1);
@@ -227,6 +229,33 @@ CompilerResult FuzzBuild::compileUnit(const Compilation &Source, bool IsChanged,
                      Options.empty() ? Caching::Yes : Caching::No, Options);
 }
 
+CompilerResult FuzzBuild::compileUnbuiltTarget(size_t Unit) {
+  Compilation &Source = L.Units[Unit].Source;
+  const auto CompileWith = [&](ArrayRef<std::string> Flags) {
+    Compilation Copy = Source;
+    append_range(Copy.ClangFlags, Flags);
+    return compileUnit(Copy, isChanged(Unit), objectOf(Unit));
+  };
+  CompilerResult Result = CompileWith({RequireDeclarations});
+  if (!api::matches(Result.Diagnostics,
+                    "*undeclared* *implicit-function* *unknown*type*"))
+    return Result;
+  std::string Headers;
+  for (const std::string &Path : L.Harness.Headers)
+    Headers += readTrustedFile(Path);
+  for (const StringRef Flag : selectFlags(L.clientFlags(), "-D*")) {
+    const std::string Macro = Flag.drop_front(2).split('=').first.str();
+    if (!StringRef(Headers).contains(Macro))
+      continue;
+    Result = CompileWith({RequireDeclarations, "-U" + Macro});
+    if (Result.Succeeded) {
+      Source.ClangFlags.push_back("-U" + Macro);
+      return Result;
+    }
+  }
+  return CompileWith({});
+}
+
 bool FuzzBuild::compileUnits() {
   Compiled.assign(L.Units.size(), {});
   std::atomic<bool> HasFailed = false;
@@ -245,7 +274,10 @@ bool FuzzBuild::compileUnits() {
                                  sys::path::filename(U.file()), Rank + 1,
                                  L.Units.size()),
                          "clang");
-    Compiled[I] = compileUnit(U.Source, isChanged(I), objectOf(I));
+    Compiled[I] = U.Role == UnitRole::FuzzTarget && L.IsWholeBuild &&
+                          U.Source.Database.empty()
+                      ? compileUnbuiltTarget(I)
+                      : compileUnit(U.Source, isChanged(I), objectOf(I));
     if (!Compiled[I].Succeeded && U.Role < UnitRole::FuzzTarget &&
         (isCXXFile(U.file()) || indexUnit(U.Source, Deadline).Succeeded))
       HasFailed = true;
@@ -389,7 +421,7 @@ Error FuzzBuild::compileHarness() {
   append_range(Flags, instrumentationFlags());
   append_range(Flags, sanitizerFlags(Sanitize::AllBlocks, {"-c"}));
   Flags.insert(Flags.end(), {"-DTV_EXTERNAL_RUNTIME", "-ferror-limit=0",
-                             "-Wno-everything", RequireDeclarations, File});
+                             RequireDeclarations, File});
   CompilerResult Result;
   for (std::string Source; !L.Harness.Steps.empty();) {
     const std::string Previous =

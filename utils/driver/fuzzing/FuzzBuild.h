@@ -88,6 +88,10 @@ private:
   std::error_code writeIgnoreList() const;
   CompilerResult compileUnit(const Compilation &Source, bool IsChanged,
                              const std::string &Output) const;
+  /// Compiles a fuzz target that the build leaves out, and that therefore has the
+  /// library's macros. If one of these hides a declaration that the target needs,
+  /// undefines it in the unit's flags.
+  CompilerResult compileUnbuiltTarget(size_t Unit);
   std::string objectOf(size_t Unit) const;
   /// Returns false if our flags break a unit of the library or of a program.
   bool compileUnits();
