@@ -102,6 +102,28 @@ Answer CommandLineEngine::run(StringRef Program, Session &S) const {
 
 namespace {
 
+/// Returns the first failed property in the \p Log of CBMC, ESBMC or 2LS, or an
+/// empty string if there is none or if reach_error() is among them. These tools
+/// also fail on an exhausted bound and on their own checks.
+StringRef unrelatedFailure(StringRef Log) {
+  const auto Lines = splitNonEmpty(Log, '\n');
+  StringRef First;
+  for (size_t I = 0; I < Lines.size(); ++I) {
+    StringRef Place = Lines[I].trim(), Description = Place;
+    if (Place == "Violated property:" && I + 2 < Lines.size()) {
+      Place = Lines[I + 1];
+      Description = Lines[I + 2].trim();
+    } else if (!Description.consume_back(": FAILURE")) {
+      continue;
+    }
+    if (Place.contains("reach_error") || Description.contains("reach_error"))
+      return {};
+    if (First.empty())
+      First = Description;
+  }
+  return First;
+}
+
 class UserCommandEngine final : public Engine {
 public:
   UserCommandEngine() : Engine("engine-command", "the user's command") {
@@ -120,10 +142,16 @@ public:
       return Answer::failed("cannot find the executable '" + Command[0] + "'");
     Command[0] = Program;
     ProcessStatus E = S.run(Command);
-    return readAnswer(
+    Answer A = readAnswer(
         "the engine", S, E,
         "^(RESULT: |Verification result: |VERIFICATION )?(TRUE|SUCCESSFUL)",
         "^(RESULT: |Verification result: |VERIFICATION )?(FALSE|FAILED)");
+    const StringRef Other = unrelatedFailure(S.log());
+    if (A.K != Answer::Kind::False || Other.empty())
+      return A;
+    return Answer::unknown("the engine does not reach reach_error(), but "
+                           "fails another check: " +
+                           Other.str());
   }
 };
 
