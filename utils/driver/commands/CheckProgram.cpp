@@ -449,7 +449,10 @@ void Checker::annotate(const BugSearchSummary &Search) {
     if (!I.NoProof.empty() && (I.V.FoundNoViolation || I.HasNothingWoven))
       I.V.Notes.insert(I.V.Notes.begin(), I.NoProof);
     if (I.V.Notes.empty())
-      I.V.Notes = {stopSignal() ? "interrupted" : NotCheckedInTime};
+      I.V.Notes = {stopSignal() ? "interrupted"
+                   : Request.usesOnly("none") && !isOver(W.End)
+                       ? "the static analyses do not prove it"
+                       : NotCheckedInTime};
   }
 }
 

@@ -99,8 +99,9 @@ public:
     if (!Build.Omissions.empty())
       Result.Problems.insert("not built: " + abbreviateList(Build.Omissions));
     if (const size_t Count = Faults.countPendingSites())
-      Result.Problems.insert("the run ended with " +
-                             countOf(Count, "unconfirmed fault"));
+      Result.Problems.insert("no time was left to reproduce " +
+                             countOf(Count, "possible fault") +
+                             "; use a larger --timelimit");
     Keeper.wait();
     return std::move(Result);
   }

@@ -184,8 +184,9 @@ static void withdrawAlarm(const std::string &Caveat, Verdict &V) {
 
 /// Qualifies the violation \p V, which no run of the unmodified program shows.
 /// \p FoundNote is the index of the note that says how it was confirmed.
+/// \p IsOutOfTime means that the search for such a run was cut short.
 static void qualifyUnreproduced(const InstrumentedProgram &P, size_t FoundNote,
-                                Verdict &V) {
+                                bool IsOutOfTime, Verdict &V) {
   SetVector<StringRef> Chosen;
   for (const Step &S : V.Run.Steps)
     if (!S.isViolation() && !S.Where.Within.empty())
@@ -214,6 +215,8 @@ static void qualifyUnreproduced(const InstrumentedProgram &P, size_t FoundNote,
     V.Notes[FoundNote].Text +=
         " with simulated results of " +
         listOf(std::vector<std::string>(Chosen.begin(), Chosen.end()));
+  else if (IsOutOfTime && !P.T.Facts.IsVerificationTask)
+    V.Notes.push_back("no time was left to find a command that reproduces it");
   else if (IsSanitizable && !isCrossCompiled(P.T.Flags))
     V.Notes[FoundNote].Text +=
         " with the property's checks, which are stricter than the sanitizers";
@@ -252,7 +255,7 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
     V.Reproducer = findReproducer(Source, EnvironmentInputs, V.Alarm,
                                   classifyViolation(V, P), S);
     if (V.Reproducer.empty())
-      qualifyUnreproduced(P, FoundNote, V);
+      qualifyUnreproduced(P, FoundNote, S.left() <= 0, V);
     if (V.S != IsFalse)
       return;
     if (V.Reproducer.empty() && V.Run.Was && !V.Run.Was->Arguments.empty()) {

@@ -174,43 +174,45 @@ Counterexample explain(const Replayed &Run, const reported::Report &Report) {
   return C;
 }
 
-/// Formats the consecutive inputs that one library call reads, starting at
-/// Events[I], and advances \p I to the last of them. If some of the inputs are
-/// bytes, only the bytes are shown, as a string.
+/// Returns the consecutive inputs that one library call reads, starting at
+/// Events[I].
+static ArrayRef<Counterexample::Event>
+inputsOfCall(ArrayRef<Counterexample::Event> Events, size_t I) {
+  const SourceLine &A = Events[I].Where;
+  return Events.drop_front(I).take_while([&](const Counterexample::Event &E) {
+    const SourceLine &B = E.Where;
+    return E.K == Counterexample::Event::Kind::Input && A.Line == B.Line &&
+           A.Within == B.Within && A.File == B.File &&
+           A.Argument == B.Argument && A.IsSignal == B.IsSignal;
+  });
+}
+
+static bool isByteInput(const Counterexample::Event &E) {
+  return E.Type == "unsigned char" || E.Type == "char";
+}
+
+/// Formats inputsOfCall(), and advances \p I to the last of them. If some of
+/// the inputs are bytes, only the bytes are shown, as a string.
 static std::string givenByCall(ArrayRef<Counterexample::Event> Events,
                                size_t &I) {
+  const ArrayRef<Counterexample::Event> Inputs = inputsOfCall(Events, I);
+  I += Inputs.size() - 1;
   std::string Result;
   raw_string_ostream OS(Result);
-  auto IsByte = [&](size_t At) {
-    return Events[At].Type == "unsigned char" || Events[At].Type == "char";
-  };
-  auto IsSame = [&](size_t At) {
-    const SourceLine &A = Events[I].Where, &B = Events[At].Where;
-    return Events[At].K == Counterexample::Event::Kind::Input &&
-           A.Line == B.Line && A.Within == B.Within && A.File == B.File &&
-           A.Argument == B.Argument && A.IsSignal == B.IsSignal;
-  };
-  size_t End = I + 1;
-  while (End < Events.size() && IsSame(End))
-    ++End;
-  bool HasText = false;
-  for (size_t At = I; At < End; ++At)
-    HasText |= IsByte(At);
+  if (none_of(Inputs, isByteInput)) {
+    interleaveComma(Inputs, OS, [&](const auto &E) { OS << E.Value; });
+    return OS.str();
+  }
   constexpr size_t MaxShown = 60;
   size_t Count = 0;
-  for (size_t At = I; At < End; ++At) {
-    if (!HasText) {
-      OS << (At == I ? "" : ", ") << Events[At].Value;
-    } else if (IsByte(At) && Count++ < MaxShown) {
-      int Byte = 0;
-      StringRef(Events[At].Value).getAsInteger(10, Byte);
-      printEscapedString(StringRef(reinterpret_cast<char *>(&Byte), 1), OS);
-    }
+  for (const Counterexample::Event &E : Inputs) {
+    if (!isByteInput(E) || Count++ >= MaxShown)
+      continue;
+    int Byte = 0;
+    StringRef(E.Value).getAsInteger(10, Byte);
+    printEscapedString(StringRef(reinterpret_cast<char *>(&Byte), 1), OS);
   }
-  I = End - 1;
-  if (HasText)
-    return '"' + OS.str() + (Count > MaxShown ? "...\"" : "\"");
-  return OS.str();
+  return '"' + OS.str() + (Count > MaxShown ? "...\"" : "\"");
 }
 
 /// Returns ", N times" if Events[I] repeats, and advances \p I to the last
@@ -249,7 +251,7 @@ raw_ostream &printDiagnosticPrefix(raw_ostream &OS, const SourceLine &Where,
                         : styled(OS, TextStyle::Note, "note: "));
 }
 
-void printText(const Counterexample &C, raw_ostream &OS) {
+void printText(const Counterexample &C, bool HasReproducer, raw_ostream &OS) {
   using Kind = Counterexample::Event::Kind;
   for (size_t I = 0; I < C.Events.size(); ++I) {
     const Counterexample::Event &E = C.Events[I];
@@ -259,6 +261,10 @@ void printText(const Counterexample &C, raw_ostream &OS) {
     // Omit the instrumentation's choices and events that did not happen.
     if (E.K == Kind::Choice || (E.Where.isFailure() && E.Value == "0") ||
         (E.Where.IsSignal && !signalAt(C.Events, I)))
+      continue;
+    if (HasReproducer && E.K == Kind::Input && E.Where.Argument.empty() &&
+        E.Where.Variable.empty() && !E.Where.IsSignal &&
+        none_of(inputsOfCall(C.Events, I), isByteInput))
       continue;
     if (E.Where.Line) {
       printDiagnosticPrefix(OS, E.Where, E.K == Kind::Violation ? E.Column : 0,

@@ -68,7 +68,10 @@ llvm::raw_ostream &printDiagnosticPrefix(llvm::raw_ostream &OS,
                                          bool IsError = false);
 
 /// Prints one line per event, in the format of compiler diagnostics.
-void printText(const Counterexample &C, llvm::raw_ostream &OS);
+/// If \p HasReproducer, omits the numbers that library models have chosen. They
+/// include sizes and counts, and the reproducer shows the real input.
+void printText(const Counterexample &C, bool HasReproducer,
+               llvm::raw_ostream &OS);
 
 } // namespace transver
 

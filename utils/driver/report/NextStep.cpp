@@ -46,8 +46,10 @@ std::string suggestNextStep(const CheckRequest &Request,
         return A.Name == V.Property && A.Property == EndFormula;
       });
   if (IsTermination && Open != V.Sites.end())
-    return "state what decreases in each iteration, with " + Alone +
-           "--ranking-function '" + utostr(Open->Line) + ":EXPRESSION'";
+    return "search longer, with " + Longer +
+           "; or, if the loop ends, state what decreases in each iteration, "
+           "with " +
+           Alone + "--ranking-function '" + utostr(Open->Line) + ":EXPRESSION'";
   if (const Claim Sound = soundnessClaim(P.Report, Name);
       !Sound.Refusal.empty() && !Sound.IfRunsEnd &&
       !P.T.Facts.IsVerificationTask)

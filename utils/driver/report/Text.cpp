@@ -104,7 +104,7 @@ void printResult(const CheckRequest &Request, const PropertyResult &R,
   for (const Remark &Note : R.Notes)
     OS << "  " << Note.str() << '\n';
   printPreconditions(R, 2, OS);
-  printText(R.Alarm, OS);
+  printText(R.Alarm, !R.Reproducer.empty(), OS);
   if (R.S == IsUnknown)
     printUnprovedChecks(R, "  ", /*MaxSites=*/10, OS);
   printOverviewDetails(R, 2, OS);
@@ -128,7 +128,9 @@ static void printAdvice(const TargetResult &Target) {
   for (const PropertyResult &R : Target.Properties)
     if (!R.NextStep.empty() && (!Closest || Distance(R) < Distance(*Closest)))
       Closest = &R;
-  if (Closest)
+  if (Closest && Target.status() == IsFalse)
+    outs() << "next step: fix the violation and check again\n";
+  else if (Closest)
     printOtherDetails(*Closest, 0, outs());
 }
 
