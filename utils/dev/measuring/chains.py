@@ -37,16 +37,21 @@ def ask(command):
     return verdict, processor() - begin
 
 
-def draw(paths, count, seed, properties=("unreach-call",)):
-    """Returns the name, expected verdict and arguments of `count` tasks, taken from each path in turn."""
+def in_turn(paths, seed, properties=("unreach-call",)):
+    """Returns the tasks of the paths in random order, taking one from each path in turn."""
     groups = [list(evaluate.tasks_of(sorted(set(papers.definitions([path]))), properties)) for path in paths]
     for group in groups:
         random.Random(seed).shuffle(group)
     tasks = [task for turn in itertools.zip_longest(*groups) for task in turn if task]
     if not tasks:
         raise harness.Fail("no task has an expected verdict for " + " or ".join(properties))
+    return tasks
+
+
+def draw(paths, count, seed, properties=("unreach-call",)):
+    """Returns the name, expected verdict and arguments of the first `count` tasks of in_turn()."""
     return [(task.name, task.expected, ["--property", task.property, task.file, "--", *["-m32"] * task.is32])
-            for task in tasks[:count]]
+            for task in in_turn(paths, seed, properties)[:count]]
 
 
 def print_table(pool, cases, columns):
