@@ -513,7 +513,13 @@ static std::vector<bool> describeDeclarations(ASTContext &Context,
       Own.Named.push_back(Alias->getAliasee().str());
     if (const auto *Function = dyn_cast<FunctionDecl>(D);
         Function && Function->getIdentifier()) {
-      if (isInlineDefinitionOnly(*Function))
+      // Since 2.40, glibc's _FORTIFY_SOURCE wrappers are overloads with symbols
+      // of their own. Calls reach the model only if the whole overload is gone.
+      if (isInlineDefinitionOnly(*Function) &&
+          Function->hasAttr<OverloadableAttr>() &&
+          Context.getSourceManager().isInSystemHeader(D->getLocation()))
+        AddPart(*Function, "", Ranges[At]);
+      else if (isInlineDefinitionOnly(*Function))
         AddPart(*Function, ";",
                 Tokens.rangeOf(Function->getBody()->getSourceRange()));
       // A label that redirects the call to another function must remain.

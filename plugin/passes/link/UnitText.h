@@ -110,7 +110,8 @@ struct UnitText {
   };
 
   /// Source that must be removed if a model defines the function: the body of
-  /// an inline definition (C11 6.7.4p7), or an assembler label.
+  /// an inline definition (C11 6.7.4p7), an inline overload, or an assembler
+  /// label.
   struct Part {
     std::string Function;
     const char *Replacement; ///< The text that replaces the removed source.

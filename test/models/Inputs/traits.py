@@ -80,8 +80,9 @@ def declarations(clang, headers, flags):
     dump = subprocess.check_output([clang, *flags, "-fsyntax-only", "-Xclang", "-ast-dump", "-xc", "-"],
                                    input=includes(headers), text=True)
     found = re.findall(r"^.-FunctionDecl [^'\n]* (\w+) '([^'(]*)\(([^')]*)", re.sub(r"(__)?restrict", "", dump), re.M)
+    # A later declaration may be a fortified overload, with other qualifiers.
     return {name: (result.strip(), [each for each in parameters.split(", ") if each not in ("void", "...")])
-            for name, result, parameters in found}
+            for name, result, parameters in reversed(found)}
 
 
 def call(name, declared):
