@@ -417,8 +417,10 @@ void printAutomaton(raw_ostream &OS, const Automaton &A) {
     OS << "SHADOW " << S.Name << ";\n";
   for (const BlockSet &B : A.BlockSets)
     OS << "BLOCKS " << B.Name << ";\n";
-  if (A.Initial < A.States.size())
-    OS << "INITIAL STATE " << A.States[A.Initial].Name << ";\n\n";
+  OS << "INITIAL STATE "
+     << (A.Initial == ResidualState ? residualName(A)
+                                    : A.States[A.Initial].Name)
+     << ";\n\n";
   for (const State &S : A.States)
     printState(OS, A, S);
   OS << "END AUTOMATON\n";

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "Parsing.h"
+#include "automaton/print/Print.h"
 #include "gtest/gtest.h"
 
 namespace transver {
@@ -28,6 +29,23 @@ TEST(AutomatonParser, ResolvesStatesInAnyOrder) {
 TEST(AutomatonParser, RejectsUndefinedStates) {
   EXPECT_EQ(countErrors("STATE A : MATCH {f()} -> GOTO B;"), 1u);
   EXPECT_EQ(countErrors("STATE B :"), 1u);
+}
+
+TEST(AutomatonParser, ReadsWhatIsPrintedForAnUndefinedInitialState) {
+  std::string Input = "OBSERVER AUTOMATON A INITIAL STATE Gone; STATE S : "
+                      "TRUE -> GOTO S; END AUTOMATON";
+  ParseOptions Options;
+  Options.UndefinedStateIsResidual = true;
+  for (int Pass = 0; Pass < 2; ++Pass) {
+    SourceText Text;
+    Text.Buffers.push_back(llvm::MemoryBuffer::getMemBufferCopy(Input));
+    const ParsedAutomata Parsed = parseAutomata(Text, Options);
+    ASSERT_FALSE(Parsed.hasErrors()) << Input;
+    EXPECT_EQ(Parsed.Automata.at(0).Initial, ResidualState);
+    Input.clear();
+    llvm::raw_string_ostream OS(Input);
+    printAutomaton(OS, Parsed.Automata.at(0));
+  }
 }
 
 TEST(AutomatonParser, ResumesAfterAnError) {
