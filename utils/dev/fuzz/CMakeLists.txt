@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # libFuzzer targets. They require -DTRANSVER_FUZZERS=ON and Clang as the C++ compiler.
-# The header comment of each source file explains how to run it.
+# The script `run` builds and runs those for the parsers. fuzz-unit.cpp explains how to run it.
 
 if(NOT CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   message(FATAL_ERROR "TRANSVER_FUZZERS needs Clang: -DCMAKE_CXX_COMPILER=clang++-${TRANSVER_LLVM}")
@@ -14,6 +14,7 @@ set_source_files_properties(${EMBEDDED} PROPERTIES GENERATED ON)
 add_library(fuzzed-automaton OBJECT ${AUTOMATON_SOURCES} ${EMBEDDED})
 by_folder(fuzzed-automaton ${AUTOMATON_SOURCES})
 add_dependencies(fuzzed-automaton automaton)
+target_compile_options(fuzzed-automaton PRIVATE -O1) # Unoptimized, it parses only 50 inputs per second.
 
 add_executable(fuzz-automata fuzz-automata.cpp $<TARGET_OBJECTS:fuzzed-automaton>)
 target_link_libraries(fuzz-automata PRIVATE LLVM)

@@ -2,12 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Checks that every input yields automata or at least one error, and that
-// printed automata parse without errors and print identically. The files in
-// test/automata serve as seeds.
-//
-//   cmake -G Ninja -B build-fuzz -DTRANSVER_FUZZERS=ON
-//   ninja -C build-fuzz fuzz-automata && mkdir corpus
-//   build-fuzz/bin/fuzz-automata -max_len=4096 corpus test/automata
+// printed automata parse without errors and print identically.
+// See the script `run`.
 //
 //===----------------------------------------------------------------------===//
 

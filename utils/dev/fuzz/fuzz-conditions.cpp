@@ -3,13 +3,8 @@
 //
 // Checks that every input yields a condition or an error, in any of the three
 // formats (TransVer's, CPAchecker's, or a witness), that all transitions target
-// existing states, and that their labels can be parsed. The conditions in the
-// tests serve as seeds.
-//
-//   cmake -G Ninja -B build-fuzz -DTRANSVER_FUZZERS=ON
-//   ninja -C build-fuzz fuzz-conditions && mkdir corpus
-//   build-fuzz/bin/fuzz-conditions -max_len=4096 corpus \
-//     test/cases/reduce test/reduce/Inputs
+// existing states, and that their labels can be parsed.
+// See the script `run`.
 //
 //===----------------------------------------------------------------------===//
 

@@ -2,12 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // $PARSER selects one of the targets below. None may crash or hang.
-//
-//   cmake -G Ninja -B build-fuzz -DTRANSVER_FUZZERS=ON
-//   ninja -C build-fuzz fuzz-driver && mkdir corpus
-//   PARSER=witness build-fuzz/bin/fuzz-driver -close_fd_mask=3 corpus
-//
-// The files that the tests leave below build/test make good seeds.
+// See the script `run`.
 //
 //===----------------------------------------------------------------------===//
 
