@@ -119,7 +119,9 @@ def main():
     subprocess.run([clang, *FLAGS, "-I", pathlib.Path(__file__).parent, "calls.c", "-Wl,-z,now", "-lm", "-pthread", "-o", "calls"],
                    check=True)
     # With restartable sequences, the kernel writes the number of the current core into the memory of the process.
-    return subprocess.call(["./calls"], env={"GLIBC_TUNABLES": "glibc.pthread.rseq=0"})
+    # A function that frees its temporary blocks would still reorder the allocator's lists of small blocks.
+    tunables = "glibc.pthread.rseq=0:glibc.malloc.tcache_count=0:glibc.malloc.mxfast=0"
+    return subprocess.call(["./calls"], env={"GLIBC_TUNABLES": tunables})
 
 
 sys.exit(main())
