@@ -15,14 +15,25 @@ using namespace llvm;
 
 namespace transver {
 
+/// Returns \p Source without the definition of _FORTIFY_SOURCE. Its wrappers only
+/// abort on an invalid access, but they hide that from the sanitizers. Since
+/// glibc 2.40 they are also overloads, which verifiers cannot parse.
+static Compilation unfortified(Compilation Source) {
+  for (std::string &Flag : Source.ClangFlags)
+    if (StringRef(Flag).split('=').first == "-D_FORTIFY_SOURCE")
+      Flag = "-U_FORTIFY_SOURCE";
+  return Source;
+}
+
 ProgramOptions::ProgramOptions(const CheckRequest &Request)
     : Clang(clangPath(Request.Clang)), Files(Request.Files),
-      ClangFlags(Request.ClangFlags), OutputFlags(flagsForOutput(Request)),
+      ClangFlags(unfortified(Request).ClangFlags),
+      OutputFlags(flagsForOutput(unfortified(Request))),
       CorpusDirs(Request.CorpusDirs), HasEntry(Request.hasEntry()),
       IsStrict(Request.IsStrict),
       AllowsUnfairness(Request.pluginArg("environment") == "repeats" ||
                        Request.pluginArg("fairness") == "none"),
-      InputFlags(withInput(Request, {"-fsyntax-only"})) {
+      InputFlags(withInput(unfortified(Request), {"-fsyntax-only"})) {
   InputSize = Request.InputSize.value_or(InputSize);
 }
 

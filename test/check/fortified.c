@@ -1,0 +1,14 @@
+// The wrappers of _FORTIFY_SOURCE would hide an overflow from the sanitizers.
+// REQUIRES: sandbox
+// RUN: %not %check --engine explore --property valid-deref %s -- -O2 -D_FORTIFY_SOURCE=2 | %FileCheck %s
+#include <string.h>
+#ifdef _FORTIFY_SOURCE
+#error the flag is passed on
+#endif
+char small[4], large[] = "too long";
+int main(void) {
+  // CHECK: fortified.c:[[@LINE+1]]:{{.*}}error
+  strcpy(small, large);
+  // CHECK: without TransVer: {{.*}} -U_FORTIFY_SOURCE
+  return small[0];
+}
