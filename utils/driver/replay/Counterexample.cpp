@@ -263,9 +263,13 @@ void printText(const Counterexample &C, bool HasReproducer, raw_ostream &OS) {
         (E.Where.IsSignal && !signalAt(C.Events, I)))
       continue;
     if (HasReproducer && E.K == Kind::Input && E.Where.Argument.empty() &&
-        E.Where.Variable.empty() && !E.Where.IsSignal &&
-        none_of(inputsOfCall(C.Events, I), isByteInput))
-      continue;
+        E.Where.Variable.empty() && !E.Where.IsSignal) {
+      const auto Inputs = inputsOfCall(C.Events, I);
+      if (none_of(Inputs, isByteInput)) {
+        I += Inputs.size() - 1;
+        continue;
+      }
+    }
     if (E.Where.Line) {
       printDiagnosticPrefix(OS, E.Where, E.K == Kind::Violation ? E.Column : 0,
                             E.K == Kind::Violation);

@@ -9,6 +9,7 @@
 #include "driver/report/NextStep.h"
 #include "driver/report/Reports.h"
 #include "driver/support/Defaults.h"
+#include "driver/support/Process.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "llvm/ADT/MapVector.h"
@@ -128,7 +129,7 @@ static void printAdvice(const TargetResult &Target) {
   for (const PropertyResult &R : Target.Properties)
     if (!R.NextStep.empty() && (!Closest || Distance(R) < Distance(*Closest)))
       Closest = &R;
-  if (Closest && Target.status() == IsFalse)
+  if (Closest && Target.status() == IsFalse && !stopSignal())
     outs() << "next step: fix the violation and check again\n";
   else if (Closest)
     printOtherDetails(*Closest, 0, outs());
