@@ -43,7 +43,7 @@ void check(llvm::StringRef Input, ParseOptions Options) {
   SourceText Text;
   ParsedAutomata First = parse(Input, Text, Options);
   llvm::raw_null_ostream Null;
-  showDiagnostics(Null, Text, First.Diagnostics, /*Colour=*/false);
+  showDiagnostics(Null, Text, First.Diagnostics, /*Color=*/false);
   if (First.hasErrors())
     return;
   if (First.Automata.empty())
@@ -55,7 +55,7 @@ void check(llvm::StringRef Input, ParseOptions Options) {
   SourceText Again;
   ParsedAutomata Second = parse(Printed, Again, Options);
   if (Second.hasErrors()) {
-    showDiagnostics(llvm::errs(), Again, Second.Diagnostics, /*Colour=*/false);
+    showDiagnostics(llvm::errs(), Again, Second.Diagnostics, /*Color=*/false);
     fail("what was printed has errors", Printed, "");
   }
   std::string Reprinted = print(Second.Automata);

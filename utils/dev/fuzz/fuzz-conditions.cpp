@@ -22,7 +22,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *Data, size_t Size) {
   if (!C)
     std::abort();
   llvm::raw_null_ostream Null;
-  showDiagnostics(Null, C->Source, C->Parsed.Diagnostics, /*Colour=*/false);
+  showDiagnostics(Null, C->Source, C->Parsed.Diagnostics, /*Color=*/false);
   if (C->Parsed.hasErrors())
     return 0;
   size_t N = C->States.size();
