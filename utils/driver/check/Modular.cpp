@@ -131,8 +131,8 @@ CompilerResult compileToBitcode(const Compilation &Unit, StringRef File,
   // A build's -fsanitize=address enables lifetime markers even if it is undone.
   for (const char *Flag :
        {"-w", "-O0", "-gdwarf-5", "-gcolumn-info", "-fstandalone-debug",
-        "-fdebug-compilation-dir=.", "-fno-lto", "-U_FORTIFY_SOURCE",
-        "-D__NO_CTYPE", "-Xclang", "-disable-llvm-passes", "-Xclang",
+        "-fdebug-compilation-dir=.", "-fno-lto", NoFortifyFlag, "-D__NO_CTYPE",
+        "-Xclang", "-disable-llvm-passes", "-Xclang",
         "-disable-lifetime-markers", "-emit-llvm", "-c", "-o"})
     Command.push_back(Flag);
   Command.insert(Command.end(), {Output, File.str()});

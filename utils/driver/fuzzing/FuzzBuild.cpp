@@ -158,8 +158,7 @@ std::vector<std::string> FuzzBuild::instrumentationFlags() const {
       {L.namesFuzzTarget() ? "-O1" : "-O0", "-gline-tables-only", "-gdwarf-4",
        "-fno-omit-frame-pointer", "-fno-optimize-sibling-calls", "-fno-lto",
        "-fno-finite-loops", "-fno-stack-protector", "-fno-common", "-UNDEBUG",
-       "-U_FORTIFY_SOURCE", "-include",
-       runtimeDirectory() + "/common/sections.h"});
+       NoFortifyFlag, "-include", runtimeDirectory() + "/common/sections.h"});
   append_range(Flags, L.AssertionFlags);
   append_range(Flags, strictArrayFlags(L));
   if (definesOverflow(L.Units[0].Source.ClangFlags))

@@ -15,13 +15,12 @@ using namespace llvm;
 
 namespace transver {
 
-/// Returns \p Source without the definition of _FORTIFY_SOURCE. Its wrappers only
-/// abort on an invalid access, but they hide that from the sanitizers. Since
-/// glibc 2.40 they are also overloads, which verifiers cannot parse.
+/// Returns \p Source with _FORTIFY_SOURCE turned off. Reproducers print the flags,
+/// so none is added unless it is needed.
 static Compilation unfortified(Compilation Source) {
-  for (std::string &Flag : Source.ClangFlags)
-    if (StringRef(Flag).split('=').first == "-D_FORTIFY_SOURCE")
-      Flag = "-U_FORTIFY_SOURCE";
+  if (any_of(Source.ClangFlags,
+             [](StringRef Flag) { return Flag.contains("_FORTIFY_SOURCE"); }))
+    Source.ClangFlags.push_back(NoFortifyFlag);
   return Source;
 }
 

@@ -61,6 +61,12 @@ int runOnInput(const Compilation &Source,
                llvm::ArrayRef<std::string> PluginArgs,
                std::vector<std::string> Flags);
 
+/// The flag that turns _FORTIFY_SOURCE off. Its wrappers only abort on an invalid
+/// access, but they hide that from the sanitizers. Since glibc 2.40 they are also
+/// overloads, which verifiers cannot parse. Fedora and Arch define the macro with
+/// `-Wp,`, which a plain `-U` does not override.
+constexpr char NoFortifyFlag[] = "-Wp,-U_FORTIFY_SOURCE";
+
 /// Returns the user's flags, after flags with which Clang accepts the C that GCC
 /// 12 accepts with a warning, and ignores linker flags when it does not link.
 std::vector<std::string> lenientFlags(llvm::ArrayRef<std::string> UserFlags);
