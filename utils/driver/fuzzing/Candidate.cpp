@@ -449,12 +449,11 @@ private:
                   "char ***);\n  if (LLVMFuzzerInitialize)\n"
                   "    LLVMFuzzerInitialize(&(int){1}, &(char **){(char "
                   "*[]){\"test\", NULL}});\n";
-    // This function runs too early to be instrumented by the monitor for hangs.
-    if (Result.Kind != "hang")
-      Text += formatv(
-          "\nconst char *__lsan_default_options(void) {{ return \"{0}\"; }\n",
-          Result.Kind == "leak" ? "use_stacks=0:use_registers=0"
-                                : "detect_leaks=0");
+    // The reproducer frees nothing, but must succeed once the bug is fixed.
+    Text += Result.Kind == "leak"
+                ? "\nconst char *__lsan_default_options(void) { return "
+                  "\"use_stacks=0:use_registers=0\"; }\n"
+                : "\nint __lsan_is_turned_off(void) { return 1; }\n";
     return Text + Globals +
            (IsProgram ? "\nint __wrap_main(void) {\n"
                       : "\nint main(void) {\n") +
