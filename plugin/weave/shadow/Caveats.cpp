@@ -60,9 +60,12 @@ void ShadowPlan::addCaveats(Place &P, const Effect &Whole) const {
   for (HiddenEffect H : Whole.Hidden) {
     if (PlaceCaveat Caveat = caveatFor(H); !Caveat.Reason.empty())
       P.Caveats.push_back(std::move(Caveat));
-    if (H.K == HiddenEffect::Kind::Stateful && Opts.Repeats && !P.NeverRepeats)
+    if (H.K == HiddenEffect::Kind::Stateful && Opts.Repeats &&
+        !P.NeverRepeats) {
+      P.RepeatingCallee = H.Callee;
       P.AlarmCaveat =
           "'" + H.Callee->getNameAsString() + "' may repeat its results";
+    }
   }
   if (P.NeverRepeats)
     return;

@@ -100,6 +100,8 @@ struct Place {
   /// The assumption under which a repeated state implies non-termination, such
   /// as "memory is unbounded". Empty if no assumption is needed.
   std::string AlarmCaveat;
+  /// A function with hidden state that is allowed to repeat its results, or null.
+  const clang::FunctionDecl *RepeatingCallee = nullptr;
   std::vector<PlaceCaveat> Caveats;
   /// True if a repeated state implies non-termination under the sole assumption
   /// that memory is unbounded.

@@ -343,6 +343,12 @@ std::string Explanation::describeAssertion(const Action &Assertion) {
               ? Value
               : c::quote("($0 ? $1 : (void)0)", Part.IfAssigned, Value));
     }
+    if (const FunctionDecl *Callee = F.S.Inst->P->RepeatingCallee)
+      Values.push_back(
+          callRuntime(F, "note",
+                      {placeOfSite(F),
+                       c::literal("the calls of '" + Callee->getNameAsString() +
+                                  "' make no progress")}));
     return "state recurs";
   }
   Arith A;

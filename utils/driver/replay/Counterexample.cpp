@@ -130,7 +130,8 @@ static bool readExplanation(StringRef Text, Counterexample::Event &E) {
     E.Notes.push_back({{TextOf(*Saved, "file"), "",
                         static_cast<unsigned>(NumberOf(*Saved, "line"))},
                        "the same state occurred here " +
-                           IterationCount("loop") + " earlier, after " +
+                           IterationCount("loop") +
+                           " earlier; the repetition starts within " +
                            IterationCount("stem")});
   }
   return true;
