@@ -101,7 +101,8 @@ static void addIntroduction(const SourceManager &SM,
                     "--no-standard-checks --unwind 10 --unwinding-assertions " +
                     File);
     Lines.push_back("   Only a failure of reach_error is a violation. If an "
-                    "unwinding assertion fails, the bound is too small.");
+                    "unwinding assertion fails, the bound is too small. "
+                    "Allocations never fail.");
     Lines.push_back("   To run it on generated inputs: transver check "
                     "--property unreach-call " +
                     File);

@@ -98,8 +98,8 @@ static PropertyResult resultOf(const CheckRequest &Request,
     R.NextStep =
         IsLate
             ? ""
-            : "see all loops with --list loops; give one a '//@ loop variant "
-              "EXPRESSION;', or mark it with '// transver: ignore termination'";
+            : "give a loop a '//@ loop variant EXPRESSION;', or mark it with "
+              "'// transver: ignore termination' (--list loops shows all)";
     return R;
   }
   std::vector<std::string> Foreign;

@@ -92,6 +92,7 @@ Diagnosis diagnose(std::vector<HangReply> Replies, const ProcessStatus &End,
       (End.Termination == ProcessStatus::How::Killed && End.Status == SIGKILL);
   const std::string Outcome =
       (IsCutOff ? "stopped after " : "ends after ") + seconds(Seconds) +
+      " of wall time" +
       (IsCutOff || End.exitedWith(0) ? "" : ", " + describe(End));
   if (Replies.empty())
     return {IsCutOff ? Diagnosis::NoProgress : Diagnosis::Fast, "",

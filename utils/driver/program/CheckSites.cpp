@@ -34,7 +34,7 @@ std::vector<CheckSite> collectCheckSites(const InstrumentedProgram &P,
         Add(O.File, O.Line,
             findSourceColumn(Files.line(O.File, O.Line), O.Column, O.Before,
                              O.After),
-            O.Text.empty() ? O.Function + "()" : O.Text,
+            O.Text.empty() ? sourceNameOf(O.Function).str() + "()" : O.Text,
             O.Outcome == "holds" || (O.Outcome == "woven" && A->IsHarmless));
     if (A->Property == EndFormula)
       for (const reported::TerminatingLoop &Loop : P.Report.TerminatingLoops)

@@ -20,6 +20,12 @@
 
 namespace transver {
 
+/// Returns the name that \p Function has in the source. The plugin renames main
+/// if a library model supplies its arguments.
+inline llvm::StringRef sourceNameOf(llvm::StringRef Function) {
+  return Function == "main_of_program" ? "main" : Function;
+}
+
 /// The aspects of the checked properties that calls of reach_error() do not
 /// express.
 struct PropertyTraits {

@@ -53,8 +53,10 @@ std::string suggestNextStep(const CheckRequest &Request,
   if (const Claim Sound = soundnessClaim(P.Report, Name);
       !Sound.Refusal.empty() && !Sound.IfRunsEnd &&
       !P.T.Facts.IsVerificationTask)
-    return "a proof is unlikely; give the fuzzer realistic inputs with "
-           "--corpus DIR";
+    return Request.CorpusDirs.empty()
+               ? "a proof is unlikely; give the fuzzer a directory of "
+                 "realistic input files with --corpus DIR"
+               : "a proof is unlikely; test for longer, with " + Longer;
   if (V.IsOutOfTime || V.Notes.empty())
     return "give the provers more time, with " + Alone + Longer;
   return "supply a loop invariant, with " + Alone +
@@ -67,9 +69,9 @@ std::string suggestNextStep(const TargetResult &F) {
   if (F.isUnknownFor(UnknownReason::NotChecked))
     return "run the command again to continue, or with a larger --timelimit";
   if (F.isUnknownFor(UnknownReason::CandidateBug))
-    return "fix " + F.Name +
-           "(), or state its precondition with '// transver: requires "
-           "CONDITION'";
+    return "state the precondition of " + F.Name +
+           "() with '// transver: requires CONDITION', or fix it if it should "
+           "have none";
   return "check " + F.Name + "() alone and for longer, with --entry " + F.Name +
          " --timelimit 5m";
 }

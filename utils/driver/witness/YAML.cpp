@@ -21,10 +21,6 @@ std::string quoted(StringRef Text) {
   return OS.str();
 }
 
-StringRef usersName(StringRef Function) {
-  return Function == "main_of_program" ? "main" : Function;
-}
-
 std::string uuid() {
   uint8_t Bytes[16] = {};
   // The UUID is valid even without a source of randomness.
@@ -69,7 +65,8 @@ std::string waypoint(StringRef Type, StringRef Action, const SourceLine &Where,
   if (Column)
     OS << "          column: " << Column << '\n';
   if (!Where.Function.empty())
-    OS << "          function: " << quoted(usersName(Where.Function)) << '\n';
+    OS << "          function: " << quoted(sourceNameOf(Where.Function))
+       << '\n';
   if (!Value.empty())
     OS << "        constraint:\n          value: " << quoted(Value) << '\n';
   if (!Format.empty())
@@ -146,7 +143,7 @@ void printYAML(ArrayRef<Invariant> Invariants, const WitnessTask &Task,
        << "\n        line: " << I.Line << "\n        column: " << I.Column
        << '\n';
     if (!I.Function.empty())
-      OS << "        function: " << quoted(usersName(I.Function)) << '\n';
+      OS << "        function: " << quoted(sourceNameOf(I.Function)) << '\n';
     OS << "      value: " << quoted(I.Value) << "\n      format: "
        << quoted(I.isTransition() ? "ext_c_expression" : "c_expression")
        << '\n';
