@@ -100,7 +100,8 @@ static void addIntroduction(const SourceManager &SM,
     Lines.push_back("   To verify it, with all other units: cbmc "
                     "--no-standard-checks --unwind 10 --unwinding-assertions " +
                     File);
-    Lines.push_back("   Only a failure of reach_error is a violation. If an "
+    Lines.push_back("   Only a failure of reach_error is a violation (--trace "
+                    "shows where). If an "
                     "unwinding assertion fails, the bound is too small. "
                     "Allocations never fail.");
     Lines.push_back("   To run it on generated inputs: transver check "

@@ -124,6 +124,16 @@ StringRef unrelatedFailure(StringRef Log) {
   return First;
 }
 
+/// Returns true if \p Command, in the syntax of CBMC and ESBMC, silently ignores
+/// the executions beyond a bound.
+bool ignoresDeepExecutions(ArrayRef<std::string> Command) {
+  const auto Has = [&](StringRef Flag) { return is_contained(Command, Flag); };
+  return Has("--depth") ||
+         ((Has("--unwind") || Has("--unwindset")) &&
+          (Has("--no-unwinding-assertions") ||
+           (Has("--no-standard-checks") && !Has("--unwinding-assertions"))));
+}
+
 class UserCommandEngine final : public Engine {
 public:
   UserCommandEngine() : Engine("engine-command", "the user's command") {
@@ -146,6 +156,14 @@ public:
         "the engine", S, E,
         "^(RESULT: |Verification result: |VERIFICATION )?(TRUE|SUCCESSFUL)",
         "^(RESULT: |Verification result: |VERIFICATION )?(FALSE|FAILED)");
+    if (A.K == Answer::Kind::True) {
+      if (ignoresDeepExecutions(Command))
+        return Answer::unknown(
+            "the engine finds no violation within its bound; a proof needs "
+            "--unwinding-assertions, and no --depth");
+      A.Notes.push_back(
+          "assuming that the engine's answer covers all executions");
+    }
     const StringRef Other = unrelatedFailure(S.log());
     if (A.K != Answer::Kind::False || Other.empty())
       return A;
