@@ -21,3 +21,7 @@ void cast(struct first *s, void *v) { for (; s->n < 9; s->n++) *(struct first *)
 void copied(void) { for (struct { int x; } t; memcpy(&t, &count, 4), t.x < 9; count++) reset(); } // unknown
 struct counts { int of[4]; } totals;
 void first_array(struct counts *c, int k) { while (c->of[0] > 0) c->of[0]--, totals.of[k]++; } // unknown
+
+// A caller outside the project may pass &s->pos, although the types are equal.
+struct cursor { unsigned long pos, end; };
+void outside(struct cursor *s, unsigned long *out) { while (s->pos < s->end) s->pos++, *out = 0; } // proved-if: no callback, foreign code or pointer alias

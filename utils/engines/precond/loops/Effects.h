@@ -3,9 +3,10 @@
 //
 // A flow-insensitive mod analysis of the whole project. It has two answers besides
 // "yes". "No" is sound, and rests only on the identity of variables. "Not by type"
-// means that nothing of the same struct member or scalar type is written. C
-// programs pun types and hand pointers to foreign code, so a proof that uses this
-// answer must state it as an assumption.
+// means that nothing of the same struct member or scalar type is written. A plain
+// pointer counts for a member only if the project keeps that member's address. C
+// programs pun types, and foreign code may pass any pointer, so a proof that uses
+// this answer must state it as an assumption.
 //
 //===----------------------------------------------------------------------===//
 

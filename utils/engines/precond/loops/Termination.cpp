@@ -338,7 +338,7 @@ bool LoopProver::attempt(Slice &S, LoopResult &Result, bool Explains) {
     if (!Names.empty())
       Result.Assumes.push_back(Claim + abbreviateList(Names));
   };
-  AssumeOf("no callback, foreign code or write of another type modifies ",
+  AssumeOf("no callback, foreign code or pointer alias modifies ",
            S.TrustedCells.getArrayRef());
   AssumeOf("no call modifies the const data ", S.ConstCells.getArrayRef());
 
