@@ -195,12 +195,17 @@ bool Job::restoreSource() {
       Opts.Output == "-" || compat::startsWith(Opts.Output, "/dev/");
   llvm::SetVector<std::string, std::vector<std::string>, std::set<std::string>>
       Names;
-  for (const WovenAutomaton &Each : Automata->all())
+  bool ChecksAtExit = false;
+  for (const WovenAutomaton &Each : Automata->all()) {
     Names.insert(Each.Name);
+    for (const State &S : Each.A->States)
+      for (const Transition &T : S.Transitions)
+        ChecksAtExit |= mentions(*T.When, Trigger::Kind::Exit);
+  }
   llvm::Expected<std::string> Text = makeReadable(
       CI, std::move(Tokens), Source, New.Text, std::move(*New.Offsets),
       {IsStream ? "<stdout>" : StringRef(Opts.Output), llvm::join(Names, ", "),
-       !Opts.Condition.empty(), Opts.Prof});
+       !Opts.Condition.empty(), Opts.Prof, ChecksAtExit});
   if (Text) {
     New.Text = std::move(*Text);
     return true;

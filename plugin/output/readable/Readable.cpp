@@ -104,6 +104,9 @@ static void addIntroduction(const SourceManager &SM,
                     "shows where). If an "
                     "unwinding assertion fails, the bound is too small. "
                     "Allocations never fail.");
+    if (Options.ChecksAtExit)
+      Lines.push_back("   cbmc --function skips the checks at the end of main. "
+                      "Use transver transform --entry FUNCTION instead.");
     Lines.push_back("   To run it on generated inputs: transver check "
                     "--property unreach-call " +
                     File);

@@ -37,6 +37,7 @@ struct ReadableOptions {
   std::string Properties;
   bool IsResidual; ///< The program comes from a reducer.
   Profile Prof;
+  bool ChecksAtExit; ///< An automaton observes the end of the program.
 };
 
 /// Returns the readable form of \p Preprocessed, which has line markers and was

@@ -38,7 +38,8 @@ const Cause Causes[] = {
      "(option|argument)|no such option|invalid command line|"
      "mix of old and new command-line arguments|"
      "is required to be explicitly set",
-     "the engine rejects its command line", "try another version", false},
+     "the engine rejects its command line", "check its options and version",
+     false},
     {"(java|python).*(not found|too old)|no suitable java|"
      "error while loading shared libraries",
      "the engine cannot be started", "install the missing dependency", false}};
