@@ -161,9 +161,16 @@ private:
                                           : Approaches;
     if (!Each([&](Sample X, Sample Y) { return Distance(X) >= Distance(Y); }))
       return Irregular;
+    // The optimizer turns `i < n` into `i != n`, and an unsigned n may look negative.
+    const auto IsHugeBound = [&](uint64_t First, uint64_t Second) {
+      return First == Second && SignExtend64(First, S.Bits) < 0;
+    };
     // A short iteration reaches the other operand soon by wrapping around.
+    const bool Arrives = Lengths[0] < 64 ||
+                         IsHugeBound(Samples[0].A, Samples[1].A) ||
+                         IsHugeBound(Samples[0].B, Samples[1].B);
     const __int128 Step = Distance(Samples[1]) - Distance(Samples[0]);
-    return IsEquality && S.Bits <= 32 && Lengths[0] < 64 && Step &&
+    return IsEquality && S.Bits <= 32 && Arrives && Step &&
                    Distance(Samples[0]) % (Step & -Step) == 0
                ? ApproachesFromAfar
                : Recedes;
