@@ -28,9 +28,11 @@
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/source/Prologue.h"
+#include "weave/OpenUnit.h"
 #include "weave/UnitReport.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/ghost/AssignedFlags.h"
+#include "weave/unit/OtherUnits.h"
 #include "clang/AST/Attr.h"
 #include "clang/Lex/Preprocessor.h"
 #include "clang/Lex/PreprocessorOptions.h"
@@ -181,7 +183,12 @@ bool mayExitWhenIdle(const LoadedAutomata &Automata, bool IsTested) {
 /// refer to.
 bool namesExist(const LoadedAutomata &Automata, const ASTContext &Context) {
   return llvm::all_of(Automata.all(), [&](const WovenAutomaton &W) {
-    return !W.IsUsers || explainVacuity(*W.A, Context).empty();
+    return !W.IsUsers ||
+           (explainVacuity(*W.A, Context).empty() &&
+            findMisspelledCallee(
+                *W.A, Context,
+                findObservedFunctions(*W.A, getLinkedDecls(Context)))
+                .empty());
   });
 }
 

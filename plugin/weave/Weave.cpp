@@ -465,22 +465,24 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
   for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
     if (!IsUsers[I] || !expectsOperations(*Unit.Automata[I]))
       continue;
+    const std::string Typo = findMisspelledCallee(
+        *Unit.Automata[I], Unit.Context,
+        findObservedFunctions(*Unit.Automata[I], getLinkedDecls(Unit.Context)));
     if (Unit.IsOpen) {
-      if (const std::string Typo = findMisspelledCallee(
-              *Unit.Automata[I], Unit.Context,
-              findObservedFunctions(*Unit.Automata[I],
-                                    getLinkedDecls(Unit.Context)));
-          !Typo.empty() && !Opts.IsQuiet)
+      if (!Typo.empty() && !Opts.IsQuiet)
         advise(Diags, DiagnosticsEngine::Warning, {},
                "transver: automaton '" + Unit.Names[I] + "': " + Typo);
       continue;
     }
     std::string Reason = explainVacuity(*Unit.Automata[I], Unit.Context);
-    if (Of[I].HasMatched && Reason.empty())
+    if (!Of[I].HasMatched || !Reason.empty())
+      Reason = (Of[I].HasMatched ? "no operation can violate it"
+                                 : "0 operations matched") +
+               (Reason.empty() ? Reason : ": " + Reason);
+    else if (!Typo.empty())
+      Reason = Typo;
+    else
       continue;
-    Reason = (Of[I].HasMatched ? "no operation can violate it"
-                               : "0 operations matched") +
-             (Reason.empty() ? Reason : ": " + Reason);
     if (!Opts.IsQuiet)
       diagnose(Diags, DiagnosticsEngine::Warning, {}, "automaton '%0': %1")
           << Unit.Names[I] << Reason;
