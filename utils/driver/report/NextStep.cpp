@@ -23,6 +23,9 @@ std::string suggestNextStep(const CheckRequest &Request,
     return "run the same command again, which continues from here";
   if (!P.Report.Version)
     return "run again with " + Longer;
+  if (!Request.EngineCommands.empty())
+    return "give the custom engine a larger bound, or let all engines try, by "
+           "omitting --engine-command";
   if (Request.namesEngines())
     return "let all engines try, by omitting the --engine options";
   if (!getSandboxError().empty())
