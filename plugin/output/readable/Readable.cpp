@@ -100,10 +100,11 @@ static void addIntroduction(const SourceManager &SM,
     Lines.push_back("   To verify it, with all other units: cbmc "
                     "--no-standard-checks --unwind 10 --unwinding-assertions " +
                     File);
-    Lines.push_back("   Only a failure of reach_error is a violation (--trace "
-                    "shows where). If an "
-                    "unwinding assertion fails, the bound is too small. "
-                    "Allocations never fail.");
+    Lines.push_back(
+        "   Only 'no body for callee reach_error' is a violation. CBMC lists "
+        "the first call in a function; --trace shows the failing one.");
+    Lines.push_back("   If an unwinding assertion fails, the bound is too "
+                    "small. Allocations never fail.");
     if (Options.ChecksAtExit)
       Lines.push_back("   cbmc --function skips the checks at the end of main. "
                       "Use transver transform --entry FUNCTION instead.");

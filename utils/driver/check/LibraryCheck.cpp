@@ -174,7 +174,9 @@ private:
     }
     if (!Doubtful.empty())
       outs() << countOf(Doubtful.size(), "possible bug") << " in "
-             << abbreviateList(Doubtful) << "; see --list warnings\n";
+             << abbreviateList(Doubtful)
+             << "; see --list warnings, or the reproducers in "
+             << reproducerDirectory() << '\n';
     if (!Old.empty())
       outs() << countOf(Old.size(), "bug") << " that " << Options.Reviewed->Base
              << " already has, in " << abbreviateList(Old)
@@ -268,14 +270,18 @@ private:
                   [&](const SourceLine &Frame) { return find(Frame); });
   }
 
+  std::string reproducerDirectory() const {
+    return Request.Output.Test.empty() ? CacheDir.str().str()
+                                       : Request.Output.Test;
+  }
+
   /// Writes the reproducer of \p Bug, once, and stores its path in \p V.
   bool writeReproducer(const LibraryBug &Bug, PropertyResult &V) {
     if (const auto It = Reproducers.find(Bug.Number); It != Reproducers.end()) {
       std::tie(V.Reproducer, V.Test) = It->second;
       return true;
     }
-    const std::string Dir = Request.Output.Test.empty() ? CacheDir.str().str()
-                                                        : Request.Output.Test;
+    const std::string Dir = reproducerDirectory();
     if (sys::fs::create_directories(Dir) && Request.Output.Test.empty())
       return true;
     const std::string Stem = formatv("{0}/{1}-{2}", Dir, Bug.Where.Function,
@@ -406,7 +412,12 @@ private:
         for (const SourceLine &Frame : Stack.Frames)
           if (CheckedFunction *F = find(Frame)) {
             F->IsDone = true;
-            F->AwaitsProver = false;
+            if (std::exchange(F->AwaitsProver, false) && !Bug.isError() &&
+                !Bug.IsInBase && F->status() == IsUnknown)
+              F->setUnknown(UnknownReason::Undecided,
+                            "it reaches a possible bug in " +
+                                Bug.Where.Function + "()",
+                            "see the reproducers in " + reproducerDirectory());
           }
     }
     for (const std::string &Problem : Tested.Problems)

@@ -23,7 +23,7 @@ std::string suggestNextStep(const CheckRequest &Request,
     return "run the same command again, which continues from here";
   if (!P.Report.Version)
     return "run again with " + Longer;
-  if (!Request.EngineCommands.empty())
+  if (!Request.EngineCommands.empty() && P.T.Linked.Stubs.empty())
     return "give the custom engine a larger bound, or let all engines try, by "
            "omitting --engine-command";
   if (Request.namesEngines())
@@ -53,15 +53,17 @@ std::string suggestNextStep(const CheckRequest &Request,
            "; or, if the loop ends, state what decreases in each iteration, "
            "with " +
            Alone + "--ranking-function '" + utostr(Open->Line) + ":EXPRESSION'";
-  if (const Claim Sound = soundnessClaim(P.Report, Name);
-      !Sound.Refusal.empty() && !Sound.IfRunsEnd &&
-      !P.T.Facts.IsVerificationTask)
+  const Claim Sound = soundnessClaim(P.Report, Name);
+  const bool IsUnsound = !Sound.Refusal.empty() && !Sound.IfRunsEnd;
+  if (IsUnsound && !P.T.Facts.IsVerificationTask)
     return Request.CorpusDirs.empty()
                ? "a proof is unlikely; give the fuzzer a directory of "
                  "realistic input files with --corpus DIR"
                : "a proof is unlikely; test for longer, with " + Longer;
   if (V.IsOutOfTime || V.Notes.empty())
     return "give the provers more time, with " + Alone + Longer;
+  if (IsUnsound)
+    return "remove the obstacle to a proof: " + Sound.Refusal;
   return "supply a loop invariant, with " + Alone +
          "--invariant 'LINE:CONDITION'";
 }
