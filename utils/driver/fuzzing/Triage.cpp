@@ -51,6 +51,15 @@ static const SourceLine &identifyingFrame(const LibraryBug &Bug) {
   return Frames.front();
 }
 
+/// Returns the frame of the call that has timed out. The frames within it only show
+/// where the signal happened to arrive.
+static const SourceLine &outermostCall(const LibraryBug &Bug) {
+  for (const SourceLine &Frame : reverse(Bug.Stacks[0].Frames))
+    if (!api::matches(Frame.Function, "main LLVMFuzzerTestOneInput"))
+      return Frame;
+  return Bug.Stacks[0].Frames.front();
+}
+
 /// Returns true if \p A and \p B probably have one cause.
 static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
   if (!A.isCertain() && A.Trigger.IsDoubtSpecific &&
@@ -367,7 +376,8 @@ Triage::reproduce(const FaultCandidate &Candidate,
                [](const CallStack &Stack) { return Stack.Frames.empty(); });
       if (Fault.Line && Property == "termination")
         Bug.Stacks[0].Frames[0].Line = Fault.Line;
-      Companions.push_back(Bug.Where = identifyingFrame(Bug));
+      Bug.Where = IsTimeout ? outermostCall(Bug) : identifyingFrame(Bug);
+      Companions.push_back(Bug.Where);
       if (IsHang && isInInterpreter(Bug))
         Bug.Trigger.Doubt = "the input may be a script that does not terminate";
       if (!IsConsequence)
