@@ -102,7 +102,7 @@ static void addIntroduction(const SourceManager &SM,
                     File);
     Lines.push_back(
         "   Only 'no body for callee reach_error' is a violation. CBMC lists "
-        "the first call in a function; --trace shows the failing one.");
+        "one call per function; --trace shows the failing one.");
     Lines.push_back("   If an unwinding assertion fails, the bound is too "
                     "small. Allocations never fail.");
     if (Options.ChecksAtExit)

@@ -110,8 +110,7 @@ Answer diagnoseFailure(StringRef Engine, const ProcessStatus &E,
       if (Pattern.match(Line)) {
         std::string Text =
             std::string(C.Description) + "; " + C.Help + ": " + quoted(Line);
-        return C.IsAnswer ? Answer::unknown(Text)
-                          : Answer::failed((Engine + ": " + Text).str());
+        return C.IsAnswer ? Answer::unknown(Text) : Answer::failed(Text);
       }
   }
   // Some engines exit with status 0 after an error.

@@ -24,7 +24,7 @@ std::string suggestNextStep(const CheckRequest &Request,
   if (!P.Report.Version)
     return "run again with " + Longer;
   if (!Request.EngineCommands.empty() && P.T.Linked.Stubs.empty())
-    return "give the custom engine a larger bound, or let all engines try, by "
+    return "change the custom engine's bound, or let all engines try, by "
            "omitting --engine-command";
   if (Request.namesEngines())
     return "let all engines try, by omitting the --engine options";

@@ -70,7 +70,8 @@ std::string describeFunctionProofs(bool ForDefaults) {
         }))
       Unchecked.push_back(P.Finds);
   return "proofs assume one thread, and that non-null pointers point to live, "
-         "initialized objects that overlap only if their types match" +
+         "initialized objects that overlap only if their types match; a "
+         "precondition may be stronger than necessary" +
          (Unchecked.empty() ? "" : "; not checked: " + join(Unchecked, ", "));
 }
 
