@@ -428,6 +428,10 @@ void LoopProver::search(const Cycle &C, LoopResult &Result) {
     Within = S->Within;
     if (attemptAndMinimize(C, *S, Result, /*Explains=*/true))
       return;
+    // The reason may be left from the attempt that did not enter the callees.
+    if (Reach == Scope::Callees && WasOutOfWork)
+      Result.Where.Text +=
+          "; with all its callees, the loop is too complex for the solver";
     const bool IsLast = WasOutOfWork || !S->DependsOnCallees;
     if ((Reach == Scope::Context && S->DependsOnCaller && !Within.IsSparse &&
          proveForEachCaller(C, Within, Result)) ||
