@@ -59,6 +59,9 @@ llvm::StringSet<> staticDeclarations(ASTContext &Context,
                                      const TokenBuffer &Tokens) {
   llvm::StringSet<> Result;
   auto Add = [&](TokenRange R) {
+    // CPAchecker's labels omit a leading `__extension__`.
+    while (!R.empty() && Tokens[R.Begin].is(tok::kw___extension__))
+      ++R.Begin;
     if (R.empty())
       return;
     std::vector<std::string> Texts;
