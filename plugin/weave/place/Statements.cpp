@@ -218,13 +218,18 @@ void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
   } else if (const auto *Captured = dyn_cast<CapturedStmt>(S)) {
     return visitStmt(Captured->getCapturedStmt(), Parent, Outer);
   } else {
+    ExprInfo Operands;
     for (const Stmt *Child : S->children()) {
       if (const auto *E = dyn_cast_or_null<Expr>(Child))
-        Expressions.visit(E, {&Fr, false, true});
+        Operands.join(Expressions.visit(E, {&Fr, false, true}));
       else if (Child)
         visitStmt(Child, S);
       Fr.CanInsert = false;
     }
+    // An `asm` statement is an operation itself. Code can be inserted only
+    // before its operands, so they must not affect that code.
+    if (!Operands.Writes && !Operands.Woven)
+      Fr.Before.append(W.Write.statements(W.Sites.BeforeNode.lookup(S)));
   }
   if (IsLoop)
     ContinueScopes.pop_back();
