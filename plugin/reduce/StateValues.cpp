@@ -76,12 +76,10 @@ bool StateValues::conflict(unsigned A, unsigned B) {
 void StateValues::connect(Reduction &R) {
   Residual &Product = R.Product;
   auto Outside = [&](State S) { return node({Place::Outside, 0, 0}, S); };
-  auto IsEntered = [&](unsigned I) {
-    return R.Unit.calls().isEnteredFromOutside(I);
-  };
   Start = Outside(Product.initial());
   for (unsigned I = 0; I < R.Unit.Functions.size(); ++I) {
     const CFA &C = R.Unit.get(I);
+    const bool IsEntered = R.Unit.calls().isEnteredFromOutside(I);
     auto At = [&](LocationId L, State S) {
       return node({Place::Location, I, L}, S, Product.isLive(I, L, S));
     };
@@ -91,9 +89,9 @@ void StateValues::connect(Reduction &R) {
       const Residual::Instance &Instance = Entered.second;
       // If external code calls the function, the state variable still has the
       // value that it had while that code ran.
-      if (IsEntered(I) || C.Function->isMain())
+      if (IsEntered || C.Function->isMain())
         unite(At(C.Entry, Entry), Outside(Entry));
-      if (returnsToExternalCode(R.Unit, I))
+      if (IsEntered || (C.Function->isMain() && R.Unit.HasExitHandlers))
         for (State S : Instance.Exits)
           unite(At(C.Exit, S), Outside(S));
       for (const auto &[L, States] : Instance.At)
@@ -130,7 +128,7 @@ void StateValues::connect(Reduction &R) {
               unite(Next, Returns(To));
             if (Callees.CallsBack) {
               unite(Next, Outside(To));
-              for (State Any : Product.outside())
+              for (State Any : Product.externalExits(To))
                 unite(Outside(Any), Returns(Any));
             }
             for (unsigned J : Callees.Defined) {

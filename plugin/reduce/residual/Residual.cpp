@@ -76,11 +76,6 @@ CallEffects callEffectsOf(UnitCFAs &Unit, const CallExpr *Call) {
   return Result;
 }
 
-bool returnsToExternalCode(UnitCFAs &Unit, unsigned I) {
-  return Unit.calls().isEnteredFromOutside(I) ||
-         (Unit.HasExitHandlers && Unit.Functions[I].Decl->isMain());
-}
-
 //===----------------------------------------------------------------------===//
 // Exploration
 //===----------------------------------------------------------------------===//
@@ -112,61 +107,67 @@ private:
   void reach(unsigned I, State Entry, LocationId L, State S);
   void expand(const Node &N);
   void call(const Node &N, EdgeId Id, State S);
+  void callFunction(const Caller &Call, unsigned I);
   void returnTo(const Caller &Call, State Exit, const Node &From);
-  /// Returns the single product node that represents the execution of any
-  /// external code in the automaton state \p S.
-  static Node outside(State S) { return {~0u, 0, 0, S}; }
-  void fromOutside(State S);
+  void returnToCallers(const Node &N);
+  Node enterExternal(State S);
+
+  /// External code is explored as one more function with this index. At its
+  /// only location, it may call back into the unit, or return.
+  static constexpr unsigned ExternalCode = ~0u;
 
   Residual &P;
   UnitCFAs &Unit;
   std::map<std::pair<unsigned, State>, std::set<Caller>> Callers;
-  std::set<Caller> CallingBack; ///< The calls that may call back into the unit.
   std::vector<Node> Work;
   std::vector<std::pair<Node, Node>> Graph;
   std::vector<Node> Cutting;
 };
 
 void Residual::Explorer::reach(unsigned I, State Entry, LocationId L, State S) {
-  Instance &In = P.Functions[I][Entry];
-  if (!In.At[L].insert(S).second)
-    return;
-  Work.push_back({I, Entry, L, S});
+  std::set<State> &Here =
+      I == ExternalCode ? P.ExternalExits[Entry] : P.Functions[I][Entry].At[L];
+  if (Here.insert(S).second)
+    Work.push_back({I, Entry, L, S});
 }
 
 void Residual::Explorer::enter(unsigned I, State S) {
-  P.Functions[I][S];
   reach(I, S, Unit.get(I).Entry, S);
 }
 
-/// Records that external code may run in the automaton state \p S, and explores
-/// every function that external code can call.
-void Residual::Explorer::fromOutside(State S) {
-  if (!P.Opts.Dynamic)
-    S = 0;
-  if (!P.Outside.insert(S).second)
-    return;
-  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
-    if (Unit.calls().isEnteredFromOutside(I)) {
-      State Entry = P.entry(I, S);
-      Graph.push_back({outside(S), {I, Entry, Unit.get(I).Entry, Entry}});
-      enter(I, Entry);
-    }
-  for (const Caller &Call : std::set<Caller>(CallingBack))
-    returnTo(Call, S, outside(S));
+/// Starts external code in the automaton state \p S, and returns its node.
+Residual::Node Residual::Explorer::enterExternal(State S) {
+  const State Entry = P.Opts.Dynamic ? S : 0;
+  reach(ExternalCode, Entry, 0, Entry);
+  return {ExternalCode, Entry, 0, Entry};
 }
 
 /// Continues the exploration after the call site \p Call, whose callee returns
 /// from the product node \p From in the automaton state \p Exit.
 void Residual::Explorer::returnTo(const Caller &Call, State Exit,
                                   const Node &From) {
-  const Node &N = Call.From;
-  State Back =
-      P.afterEdge(N.Function, N.Entry, Call.Call, P.resume(Call.Calling, Exit));
-  Node Next = {N.Function, N.Entry, Unit.get(N.Function).Edges[Call.Call].To,
-               Back};
+  Node Next = Call.From;
+  Next.S = P.resume(Call.Calling, Exit);
+  if (Next.Function != ExternalCode) {
+    Next.At = Unit.get(Next.Function).Edges[Call.Call].To;
+    Next.S = P.afterEdge(Next.Function, Next.Entry, Call.Call, Next.S);
+  }
   Graph.push_back({From, Next});
   reach(Next.Function, Next.Entry, Next.At, Next.S);
+}
+
+void Residual::Explorer::returnToCallers(const Node &N) {
+  for (const Caller &Call : Callers[{N.Function, N.Entry}])
+    returnTo(Call, N.S, N);
+}
+
+void Residual::Explorer::callFunction(const Caller &Call, unsigned I) {
+  const State Entry = P.entry(I, Call.Calling);
+  Graph.push_back({Call.From, {I, Entry, Unit.get(I).Entry, Entry}});
+  Callers[{I, Entry}].insert(Call);
+  enter(I, Entry);
+  for (State Exit : P.exits(I, Entry))
+    returnTo(Call, Exit, {I, Entry, Unit.get(I).Exit, Exit});
 }
 
 void Residual::Explorer::call(const Node &N, EdgeId Id, State S) {
@@ -174,42 +175,36 @@ void Residual::Explorer::call(const Node &N, EdgeId Id, State S) {
   CallEffects To = callEffectsOf(Unit, cast<CallExpr>(E.Op.Node));
   Caller Call = {N, S, Id};
   if (To.CallsBack) {
+    const Node Entry = enterExternal(S);
     if (!P.Opts.Dynamic) {
       if (S != 0)
         P.ResettingCalls.insert({N.Function, Id});
-      fromOutside(S);
       return returnTo(Call, 0, N);
     }
-    Graph.push_back({N, outside(S)});
-    CallingBack.insert(Call);
-    for (State Any : std::set<State>(P.Outside))
-      returnTo(Call, Any, outside(Any));
-    fromOutside(S);
+    Graph.push_back({N, Entry});
+    Callers[{ExternalCode, S}].insert(Call);
+    for (State Exit : P.externalExits(S))
+      returnTo(Call, Exit, {ExternalCode, S, 0, Exit});
   }
   if (To.PassesThrough)
     returnTo(Call, S, N);
-  for (unsigned I : To.Defined) {
-    State Entry = P.entry(I, S);
-    Graph.push_back({N, {I, Entry, Unit.get(I).Entry, Entry}});
-    Callers[{I, Entry}].insert(Call);
-    enter(I, Entry);
-    for (State Exit : std::set<State>(P.exits(I, Entry)))
-      returnTo(Call, Exit, {I, Entry, Unit.get(I).Exit, Exit});
-  }
+  for (unsigned I : To.Defined)
+    callFunction(Call, I);
 }
 
 void Residual::Explorer::expand(const Node &N) {
+  if (N.Function == ExternalCode) {
+    for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+      if (Unit.calls().isEnteredFromOutside(I))
+        callFunction({N, N.S, 0}, I);
+    return returnToCallers(N);
+  }
   const CFA &C = Unit.get(N.Function);
   if (N.At == C.Exit) {
     P.Functions[N.Function][N.Entry].Exits.insert(N.S);
-    if (returnsToExternalCode(Unit, N.Function)) {
-      State S = P.Opts.Dynamic ? N.S : 0;
-      Graph.push_back({N, outside(S)});
-      fromOutside(S);
-    }
-    for (const Caller &From : std::set<Caller>(Callers[{N.Function, N.Entry}]))
-      returnTo(From, N.S, N);
-    return;
+    if (Unit.HasExitHandlers && C.Function->isMain())
+      Graph.push_back({N, enterExternal(N.S)});
+    return returnToCallers(N);
   }
   for (EdgeId Id : C.Locations[N.At].Out) {
     const Edge &E = C.Edges[Id];
@@ -233,7 +228,7 @@ void Residual::Explorer::expand(const Node &N) {
 
 Residual::Explorer::Explorer(Residual &P) : P(P), Unit(P.Unit) {
   P.Functions.assign(Unit.Functions.size(), {});
-  P.Outside.clear();
+  P.ExternalExits.clear();
   const CallTargets &Calls = Unit.calls();
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (Unit.Functions[I].Decl->isMain())
@@ -241,7 +236,7 @@ Residual::Explorer::Explorer(Residual &P) : P(P), Unit(P.Unit) {
   // If the order of execution is unknown, every state may occur at every
   // location.
   if (!Calls.hasMain() || Calls.hasUnknownCallOrder())
-    fromOutside(P.Initial);
+    enterExternal(P.Initial);
   std::set<State> Seen;
   do {
     while (!Work.empty()) {
@@ -355,7 +350,7 @@ void Residual::forEachEdge(
     const CallEffects To = callEffectsOf(Unit, Call);
     if (To.CallsBack && !Opts.Dynamic)
       return {0};
-    std::set<State> All = To.CallsBack ? Outside : std::set<State>();
+    std::set<State> All = To.CallsBack ? externalExits(S) : std::set<State>();
     if (To.PassesThrough)
       All.insert(S);
     for (unsigned I : To.Defined) {

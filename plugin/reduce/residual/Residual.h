@@ -207,8 +207,6 @@ struct CallEffects {
   bool PassesThrough = false, CallsBack = false;
 };
 CallEffects callEffectsOf(UnitCFAs &Unit, const clang::CallExpr *Call);
-/// Returns true if external code may run after function \p I returns.
-bool returnsToExternalCode(UnitCFAs &Unit, unsigned I);
 
 /// The residual program as a graph whose nodes pair a program location with a
 /// state of the condition automaton. States are numbered. State 0 is the
@@ -271,8 +269,12 @@ public:
   /// Returns the automaton states in which the function with index \p I may
   /// return if it is entered in the state \p Entry.
   const std::set<State> &exits(unsigned I, State Entry) const;
-  /// Returns the states in which external code may run.
-  const std::set<State> &outside() const { return Outside; }
+  /// Returns the states in which external code may return, after any sequence
+  /// of callbacks. Requires Options::Dynamic, and that the product has a call
+  /// in the state \p Entry that may call back.
+  const std::set<State> &externalExits(State Entry) const {
+    return ExternalExits.at(Entry);
+  }
   /// Returns the calls after which the automaton state is lost and reset to 0,
   /// as pairs of a function index and an edge. The state is lost if external
   /// code may call back into the program and no variable holds the state.
@@ -322,7 +324,7 @@ private:
 
   std::vector<std::map<State, Instance>> Functions;
   std::set<std::pair<unsigned, EdgeId>> ResettingCalls;
-  std::set<State> Outside;
+  std::map<State, std::set<State>> ExternalExits;
   /// The nodes from which some path is cut off as already verified. Has no
   /// value until they are computed; isLive() is then true for all nodes.
   std::optional<std::set<Node>> Live;
