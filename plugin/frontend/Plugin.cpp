@@ -15,6 +15,7 @@
 #include "output/Object.h"
 #include "support/Compat.h"
 #include "clang/Frontend/FrontendPluginRegistry.h"
+#include <sys/resource.h>
 
 using namespace clang;
 
@@ -23,6 +24,17 @@ namespace {
 
 StringRef nameOf(const FrontendInputFile &Input) {
   return Input.isFile() ? Input.getFile() : StringRef("-");
+}
+
+/// Raises the stack limit to 64 MiB, as GCC does. The plugin's traversals need
+/// more stack than Clang's parser for each level of nesting.
+void raiseStackLimit() {
+  constexpr rlim_t Wanted = rlim_t(64) << 20;
+  if (rlimit Stack;
+      !getrlimit(RLIMIT_STACK, &Stack) && Stack.rlim_cur < Wanted) {
+    Stack.rlim_cur = std::min(Wanted, Stack.rlim_max);
+    setrlimit(RLIMIT_STACK, &Stack);
+  }
 }
 
 class TransverAction : public PluginASTAction {
@@ -34,6 +46,7 @@ public:
     if (CI.getFrontendOpts().ProgramAction == frontend::GeneratePCH ||
         CI.getLangOpts().isCompilingModule())
       return false;
+    raiseStackLimit();
     IsIdle = llvm::all_of(
         Args, [](StringRef Arg) { return Arg.split('=').first == "warnings"; });
     std::vector<std::string> Others = Args;
