@@ -17,6 +17,7 @@ import json
 import os
 import pathlib
 import re
+import resource
 import shutil
 import time
 
@@ -46,7 +47,8 @@ class Experiment:
         self.folder.mkdir(parents=True, exist_ok=True)
         self.program = shutil.copy(task.file, self.folder / f"task{task.file.suffix}")
         self.condition = self.folder / "AssumptionAutomaton.txt"
-        self.target = ["--", "-w", *["-m32"] * task.is32]
+        # CPAchecker's residual programs nest thousands of blocks. For these, main() also raises the stack limit.
+        self.target = ["--", "-w", "-fbracket-depth=100000", *["-m32"] * task.is32]
 
     def run(self, command, grace=0, **options):
         """Runs the command. Its process group is killed `grace` seconds after the time limit."""
@@ -151,6 +153,8 @@ def main():
     args.o.mkdir(parents=True, exist_ok=True)
     (args.o / "unreach-call.prp").write_text(PROPERTY)
     os.environ.setdefault("TRANSVER_CBMC", shutil.which("cbmc") or str(pathlib.Path(args.build, "lib/transver/cbmc/cbmc")))
+    if resource.getrlimit(resource.RLIMIT_STACK)[1] == resource.RLIM_INFINITY:
+        resource.setrlimit(resource.RLIMIT_STACK, (256 << 20, resource.RLIM_INFINITY))
     reducers = ["identity", *args.reducers.split(","), THEIRS]
 
     rows, has_failed = [], False
