@@ -184,7 +184,7 @@ public:
     C.Initial = A.Initial < C.States.size() ? A.Initial : ResidualState;
     if (C.IsContracted && C.Initial != ResidualState && !contract(C, Declared))
       warning(C.States[A.Initial].Range,
-              "the condition begins with declarations that are not in this "
+              "the condition does not begin with the declarations of this "
               "program; no paths are removed");
     else if (C.IsCPAchecker && C.Initial != ResidualState && !C.IsContracted)
       skipBlankEdges();
