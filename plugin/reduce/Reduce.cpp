@@ -218,14 +218,16 @@ Residual::Options optionsOf(const Options &Opts) {
 /// Returns a call at which unfolding would lose precision. At such a call,
 /// external code may call back, so the product in \p R forgets the automaton
 /// state, whereas the product \p Dynamic, which keeps the state in a variable,
-/// can still remove paths afterward. Returns null if there is no such call.
-const Edge *findStateLosingCall(const Reduction &R, const Residual &Dynamic) {
+/// can still remove paths in a callback or afterward. Returns null if there is no
+/// such call.
+const Edge *findStateLosingCall(const Reduction &R, Residual &Dynamic) {
   for (const auto &[I, Id] : R.Product.callsThatResetState()) {
     const Edge &Call = R.Unit.get(I).Edges[Id];
     for (const auto &[Entry, In] : Dynamic.instances(I))
-      if (const auto After = In.At.find(Call.To); After != In.At.end())
-        for (Residual::State S : After->second)
-          if (S != 0 && Dynamic.isLive(I, Call.To, S))
+      if (const auto Before = In.At.find(Call.From); Before != In.At.end())
+        for (Residual::State S : Before->second)
+          if (S != 0 && Dynamic.isLive(I, Call.From, S) &&
+              Dynamic.after(S, I, Id) != Residual::Cut)
             return &Call;
   }
   return nullptr;
