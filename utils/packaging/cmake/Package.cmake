@@ -22,8 +22,9 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 # The plugin works only with this Clang version. Checked programs run with its sanitizers, in a sandbox.
+# Their stack traces need llvm-symbolizer.
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
-  "clang-${LLVM_VERSION_MAJOR}, libclang-rt-${LLVM_VERSION_MAJOR}-dev, bubblewrap")
+  "clang-${LLVM_VERSION_MAJOR}, libclang-rt-${LLVM_VERSION_MAJOR}-dev, llvm-${LLVM_VERSION_MAJOR}, bubblewrap")
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS cbmc)
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "frama-c-base, afl++, git, graphviz")
