@@ -109,7 +109,8 @@ std::string reproducerCommand(const ProgramOptions &Source,
   const std::string Program =
       ("/tmp/" + sys::path::stem(Source.Files.front())).str();
   append_range(Flags, Source.Files);
-  append_range(Flags, Source.ClangFlags);
+  // Every query but the first has -w, and timing decides which finds the bug.
+  append_range(Flags, selectFlags(Source.ClangFlags, "-w", /*Matching=*/false));
   std::string Line = shellWord(nameOf(Source.Clang));
   for (const std::string &Arg : Flags)
     Line += " " + shellWord(Arg);
