@@ -2,6 +2,7 @@
 """The part `rerun` of bench.py: a second `transver check` of an unchanged project whose functions are all decided."""
 import json
 import os
+import re
 import statistics
 import subprocess
 import sys
@@ -30,13 +31,13 @@ PROJECTS = {"1 file, all proved": (1, ""), "8 files, all proved": (8, ""), "8 fi
 
 
 def check(tools, project, cache):
-    """Returns the wall time and the output of one run."""
+    """Returns the wall time and the output of one run, without the fuzzer's speed."""
     begin = time.monotonic()
     done = subprocess.run([tools.transver, "check", "-p", "."], cwd=project, capture_output=True, text=True,
                           env=dict(os.environ, XDG_CACHE_HOME=str(cache)))
     if done.returncode not in (0, 1):
         sys.exit(f"the project is not decided:\n{done.stdout}{done.stderr}")
-    return time.monotonic() - begin, done.stdout
+    return time.monotonic() - begin, re.sub(r"^fuzzed for .* executions, ", "", done.stdout, flags=re.M)
 
 
 def rerun(tools, args, folder):
