@@ -46,8 +46,8 @@ def time_limit(rlimits):
 class Tool(BaseTool2):
     """Tool info for TransVer.
 
-    The options are those of `transver check`. `--timelimit` and `--witness` replace the module's choices. The module's
-    own option `--no-witness` asks for no witness.
+    The options are those of `transver check`. `--timelimit`, `--memlimit` and `--witness` replace the module's choices.
+    The module's own option `--no-witness` asks for no witness.
     """
 
     REQUIRED_PATHS = ["bin", "usr"]  # in the competition archive
@@ -79,6 +79,9 @@ class Tool(BaseTool2):
             words += ["--malloc", "never-fails"]
         if "--timelimit" not in given and time_limit(rlimits):
             words += ["--timelimit", f"{time_limit(rlimits):g}s"]
+        if "--memlimit" not in given and rlimits.memory:
+            # BenchExec kills all engines if one exceeds the limit. As for the time, assume that two remain.
+            words += ["--memlimit", f"{rlimits.memory // 2 >> 20}M"]
         model = get_data_model_from_task(task, {ILP32: "-m32", LP64: "-m64"})
         return [*words, *task.input_files, "--", "-w", *([model] if model == "-m32" else []), *options[end + 1:]]
 
