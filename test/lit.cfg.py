@@ -15,6 +15,7 @@
 #
 # Features for REQUIRES:
 #   llvm-N, since-llvm-N   the version in use
+#   sanitized           TransVer is built with sanitizers, and so sets no memory limits
 #   other-clangs        other versions of Clang are installed;  %other-clangs  lists them
 #   m32, x86-64, msan, lto      programs built with -m32, -fsanitize=memory or -flto run on this machine
 #   tsan                        likewise for -fsanitize=thread
@@ -121,6 +122,8 @@ other_clangs = [path for path in sorted(glob.glob("/usr/lib/llvm-*/bin/clang")) 
 if other_clangs:
     config.available_features.add("other-clangs")
     config.substitutions.append(("%other-clangs", " ".join(other_clangs)))
+if config.sanitized:
+    config.available_features.add("sanitized")
 if runs("-m32", "sizeof(long) != 4"):
     config.available_features.add("m32")
 if runs("-m32 -fsanitize=undefined", "0"):  # conda-forge has no 32-bit sanitizer runtimes

@@ -56,8 +56,12 @@ ProcessStatus Session::run(ArrayRef<std::string> Command,
   return runWithin(Command, Environment, L, Seconds);
 }
 
-ProcessStatus Session::runHere(ArrayRef<std::string> Command) {
-  return runWithin(Command, {}, Within, 0, /*IsHere=*/true);
+ProcessStatus Session::runHere(ArrayRef<std::string> Command,
+                               uint64_t DefaultMemory) {
+  Limits L = Within;
+  if (!L.Memory)
+    L.Memory = DefaultMemory;
+  return runWithin(Command, {}, L, 0, /*IsHere=*/true);
 }
 
 ProcessStatus Session::make(ArrayRef<std::string> Command, bool IsHere) {

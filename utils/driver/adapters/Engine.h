@@ -178,8 +178,10 @@ public:
                     llvm::ArrayRef<std::string> Environment = {},
                     double Seconds = 0);
   /// Like run(), but in the user's working directory, so that the user's
-  /// relative paths remain valid.
-  ProcessStatus runHere(llvm::ArrayRef<std::string> Command);
+  /// relative paths remain valid. \p DefaultMemory, in bytes, applies if the
+  /// user has set no memory limit.
+  ProcessStatus runHere(llvm::ArrayRef<std::string> Command,
+                        uint64_t DefaultMemory = 0);
   /// Runs the compiler's \p Command, which names its output after `-o`, unless
   /// that file already results from the same command and input files. \p IsHere
   /// selects the working directory of runHere().
