@@ -45,8 +45,8 @@ std::optional<json::Object> analyse(Session &S, bool ChecksTermination,
     for (const std::string &Check : Each.Checks)
       Options.push_back("shape-check=" + Check);
   const std::vector<std::string> Command = S.T.Prepared.Analyse(Options);
-  // The analysis limits its steps but not its states, which can exhaust the
-  // machine's memory within the default time limit.
+  // The analysis limits its steps but not its memory, and could exhaust the
+  // machine's within the default time limit.
   constexpr uint64_t DefaultMemory = uint64_t(4) << 30;
   const ProcessStatus E =
       Command.empty() ? ProcessStatus() : S.runHere(Command, DefaultMemory);

@@ -99,8 +99,8 @@ struct OutputRequest {
 struct RequestedLimits {
   /// The time limit (`--timelimit`) for all engines together.
   double Seconds = 0;
-  /// The memory limit (`--memlimit`) of each engine, in bytes; 0 means no
-  /// limit.
+  /// The memory limit (`--memlimit`) of each engine, in bytes; 0 means the
+  /// engine's default, which is no limit for most engines.
   uint64_t Memory = 0;
   WorkLimits Work;
   bool MallocMayFail = false;
