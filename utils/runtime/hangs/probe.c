@@ -26,9 +26,10 @@ __asm__(".pushsection .text\n"
         ".globl __transver_syscall, __transver_clone, __transver_deliver_on\n"
         ".hidden __transver_syscall, __transver_clone, __transver_deliver_on\n"
 #ifdef __x86_64__
-        "__transver_syscall:\n"
+        /* A signal that was blocked during a probe arrives here, and its handler may unwind. */
+        "__transver_syscall: .cfi_startproc\n"
         "  mov %rdi, %rax; mov %rsi, %rdi; mov %rdx, %rsi; mov %rcx, %rdx\n"
-        "  mov %r8, %r10; mov %r9, %r8; mov 8(%rsp), %r9; syscall; ret\n"
+        "  mov %r8, %r10; mov %r9, %r8; mov 8(%rsp), %r9; syscall; ret; .cfi_endproc\n"
         "__transver_clone:\n"
         "  mov %rcx, %r9; and $-16, %rsi; mov $56, %eax; syscall; test %eax, %eax; jz 1f; ret\n"
         "1: mov %r9, %rdi; call *%rdx; xor %edi, %edi; mov $60, %eax; syscall\n"
