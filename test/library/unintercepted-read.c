@@ -1,5 +1,5 @@
 // AddressSanitizer does not check what strtoul() reads; the harness does.
-// RUN: rm -rf %t.bugs && %not %fuzz --max-runs 5000 %s | %FileCheck %s
+// RUN: rm -rf %t.bugs && %not %fuzz --max-runs 20000 %s | %FileCheck %s
 // CHECK: error: heap-buffer-overflow
 // CHECK: parse_port("{{.}}", 1)
 #include <stdlib.h>
