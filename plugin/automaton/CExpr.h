@@ -62,9 +62,8 @@ struct CExpr {
   /// For a membership test `set[e]`: true if the set holds strings. The element
   /// looked up is then the source text of e, not its value.
   bool HoldsStrings = false;
-  /// True if written in parentheses. Used only by patterns and diagnostics:
-  /// parentheses never prevent a match, and the printer derives its own from
-  /// precedence.
+  /// True if written in parentheses. They never prevent a match, but may turn
+  /// out to be a cast; see printExprAsWritten().
   bool Parenthesized = false;
   std::vector<std::unique_ptr<CExpr>> Operands;
 

@@ -18,7 +18,7 @@ STATE USEALL Init :
   MATCH {$1 = try_lock($2)} -> ASSUME {((int)$1)} DO held=TRUE GOTO Init;
   // CHECK: MATCH {$1 = try_lock($2)} -> DO {held = 1;} ASSUME {(int)$1} GOTO Init;
   MATCH {$1 = is_locked($2)} -> ASSUME {!((int)$1); $$held} STOP;
-  // CHECK: ASSUME {!(int)$1 && held} STOP;
+  // CHECK: ASSUME {!((int)$1) && held} STOP;
   MATCH {unlock($?)} -> ASSERT held == 1 ASSERT readers == 0 DO held = held - 1 GOTO First;
   // CHECK: ASSERT {held == 1} ASSERT {readers == 0} DO {held = held - 1;} GOTO First;
   MATCH [.*lock\(.*\)\s*;] && !MATCH [unlock\(.*] -> PRINT "at " $1 held + 1 GOTO Init;

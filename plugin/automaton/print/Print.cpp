@@ -12,15 +12,11 @@ namespace transver {
 
 namespace {
 
-void printC(raw_ostream &OS, const CExpr &E) {
-  printExpr(OS, E, [](const CExpr &) { return false; });
-}
-
 /// Prints a statement of an operation on one line.
 void printStmt(raw_ostream &OS, const CStmt &S) {
   switch (S.K) {
   case CStmt::Kind::Expression:
-    printC(OS, *S.Expr);
+    printExprAsWritten(OS, *S.Expr);
     OS << ';';
     return;
   case CStmt::Kind::Block:
@@ -33,7 +29,7 @@ void printStmt(raw_ostream &OS, const CStmt &S) {
     return;
   case CStmt::Kind::If:
     OS << "if (";
-    printC(OS, *S.Expr);
+    printExprAsWritten(OS, *S.Expr);
     OS << ") ";
     // Brace a nested `if` to avoid a dangling `else`.
     bool Braces = S.Children[0]->K == CStmt::Kind::If;
@@ -85,13 +81,13 @@ void printPattern(raw_ostream &OS, const CPattern &P) {
   OS << '{';
   switch (P.K) {
   case CPattern::Kind::Expression:
-    printC(OS, *P.Expr);
+    printExprAsWritten(OS, *P.Expr);
     break;
   case CPattern::Kind::Return:
     OS << "return";
     if (P.Expr) {
       OS << ' ';
-      printC(OS, *P.Expr);
+      printExprAsWritten(OS, *P.Expr);
     }
     OS << ';';
     break;
@@ -101,7 +97,7 @@ void printPattern(raw_ostream &OS, const CPattern &P) {
       OS << " = ";
       bool Comma = P.Init->K == CExpr::Kind::Binary && P.Init->Text == ",";
       OS << (Comma ? "(" : "");
-      printC(OS, *P.Init);
+      printExprAsWritten(OS, *P.Init);
       OS << (Comma ? ")" : "");
     }
     OS << ';';
@@ -124,7 +120,7 @@ void printTest(raw_ostream &OS, const CExpr &E) {
                      (E.K == CExpr::Kind::Binary &&
                       binaryPrecedence(E.Text) < binaryPrecedence("|"));
   OS << (Parentheses ? "(" : "");
-  printC(OS, E);
+  printExprAsWritten(OS, E);
   OS << (Parentheses ? ")" : "");
 }
 
@@ -321,7 +317,7 @@ void printAction(raw_ostream &OS, const Action &A) {
   case Action::Kind::Assume:
     OS << (A.K == Action::Kind::Assert ? "ASSERT {" : "ASSUME {");
     if (A.Expr)
-      printC(OS, *A.Expr);
+      printExprAsWritten(OS, *A.Expr);
     else
       OS << A.Text;
     OS << '}';

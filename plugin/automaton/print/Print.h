@@ -16,6 +16,13 @@ namespace transver {
 void printExpr(llvm::raw_ostream &OS, const CExpr &E,
                llvm::function_ref<bool(const CExpr &)> Substitute);
 
+/// Like printExpr(), but with the parentheses of the source, except those
+/// around E itself. Use it while E may contain the program's typedefs and
+/// macros: `(T)-(a * b)` is parsed as a subtraction, but may be a cast.
+void printExprAsWritten(
+    llvm::raw_ostream &OS, const CExpr &E,
+    llvm::function_ref<bool(const CExpr &)> Substitute = nullptr);
+
 /// Writes the automaton in the automata language; parsing the result gives an
 /// equal automaton.
 void printAutomaton(llvm::raw_ostream &OS, const Automaton &A);

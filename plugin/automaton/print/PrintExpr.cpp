@@ -1,9 +1,9 @@
 //===- PrintExpr.cpp - C expressions as text ------------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// Parentheses are printed where precedence requires them, and where Clang's
-// -Wall -Wextra would warn without them, since woven programs must compile
-// without new warnings.
+// Parentheses are printed where precedence requires them. printExpr() adds
+// those without which Clang's -Wall -Wextra would warn, since woven programs
+// must compile without new warnings. printExprAsWritten() adds the source's.
 //
 //===----------------------------------------------------------------------===//
 
@@ -78,11 +78,25 @@ bool warnsUnder(unsigned Inner, unsigned Outer) {
 
 class Printer {
 public:
-  Printer(raw_ostream &OS, function_ref<bool(const CExpr &)> Substitute)
-      : OS(OS), Substitute(Substitute) {}
+  Printer(raw_ostream &OS, function_ref<bool(const CExpr &)> Substitute,
+          bool AsWritten)
+      : OS(OS), Substitute(Substitute), AsWritten(AsWritten) {}
 
+  /// Prints E without enclosing parentheses.
+  void printWhole(const CExpr &E) {
+    if (!Substitute || !Substitute(E))
+      printBare(E);
+  }
+
+private:
   /// Prints E, parenthesized if its precedence is below Minimum.
   void print(const CExpr &E, unsigned Minimum) {
+    if (AsWritten && E.Parenthesized) {
+      OS << '(';
+      printWhole(E);
+      OS << ')';
+      return;
+    }
     if (Substitute && Substitute(E))
       return;
     bool Parentheses = precedenceOf(E) < Minimum;
@@ -93,7 +107,6 @@ public:
       OS << ')';
   }
 
-private:
   void printBare(const CExpr &E) {
     switch (E.K) {
     case CExpr::Kind::Capture:
@@ -169,7 +182,7 @@ private:
     OS << E.Text;
     if (E.Text == "sizeof") {
       OS << '(';
-      print(Operand, CommaPrecedence);
+      printWhole(Operand);
       OS << ')';
       return;
     }
@@ -192,8 +205,10 @@ private:
                                 Assignment ? Precedence : Precedence + 1));
   }
 
-  static unsigned operandMinimum(const CExpr &Operand, unsigned Outer,
-                                 unsigned Minimum) {
+  unsigned operandMinimum(const CExpr &Operand, unsigned Outer,
+                          unsigned Minimum) const {
+    if (AsWritten)
+      return Minimum;
     if (Operand.K == CExpr::Kind::Binary &&
         warnsUnder(binaryPrecedence(Operand.Text), Outer))
       return PrimaryPrecedence;
@@ -210,8 +225,8 @@ private:
     unsigned Inner = Condition.K == CExpr::Kind::Binary
                          ? binaryPrecedence(Condition.Text)
                          : 0;
-    bool Plain =
-        isComparison(Inner) || Inner == OrPrecedence || Inner == AndPrecedence;
+    bool Plain = AsWritten || isComparison(Inner) || Inner == OrPrecedence ||
+                 Inner == AndPrecedence;
     print(Condition, Inner && !Plain ? PrimaryPrecedence : OrPrecedence);
     OS << " ?";
     if (E.Operands.size() == 3) {
@@ -225,13 +240,19 @@ private:
 
   raw_ostream &OS;
   function_ref<bool(const CExpr &)> Substitute;
+  bool AsWritten;
 };
 
 } // namespace
 
 void printExpr(raw_ostream &OS, const CExpr &E,
                function_ref<bool(const CExpr &)> Substitute) {
-  Printer(OS, Substitute).print(E, CommaPrecedence);
+  Printer(OS, Substitute, /*AsWritten=*/false).printWhole(E);
+}
+
+void printExprAsWritten(raw_ostream &OS, const CExpr &E,
+                        function_ref<bool(const CExpr &)> Substitute) {
+  Printer(OS, Substitute, /*AsWritten=*/true).printWhole(E);
 }
 
 } // namespace transver

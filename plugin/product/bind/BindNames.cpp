@@ -191,15 +191,8 @@ private:
 
   /// Prints \p Root for the preprocessor, and sets the subject of \p F.
   void print(raw_ostream &OS, const CExpr &Root, Fragment &F) const {
-    printExpr(OS, Root, [&](const CExpr &E) {
-      // Redundant parentheses may turn out to be a cast or its operand.
-      if (E.Parenthesized && &E != &Root) {
-        print(OS << '(', E, F);
-        OS << ')';
-      } else if (E.Text == "sizeof") {
-        print(OS << "sizeof(", *E.Operands[0], F);
-        OS << ')';
-      } else if (E.K == CExpr::Kind::Any) {
+    printExprAsWritten(OS, Root, [&](const CExpr &E) {
+      if (E.K == CExpr::Kind::Any) {
         OS << Hidden;
       } else if (E.K == CExpr::Kind::Capture) {
         OS << Hidden << E.Number;
