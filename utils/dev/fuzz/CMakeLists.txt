@@ -8,7 +8,7 @@ endif()
 # LLVM is built without RTTI, so the vptr and function sanitizers are disabled.
 set(SANITIZERS address,undefined)
 add_compile_options(-gline-tables-only -O0 -UNDEBUG -fsanitize=fuzzer-no-link,${SANITIZERS}
-  -fno-sanitize=vptr,function -fno-sanitize-recover=undefined)
+  -fno-sanitize=vptr,function -fno-sanitize-recover=undefined -fsanitize-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/ignorelist.txt)
 
 set_source_files_properties(${EMBEDDED} PROPERTIES GENERATED ON)
 add_library(fuzzed-automaton OBJECT ${AUTOMATON_SOURCES} ${EMBEDDED})
