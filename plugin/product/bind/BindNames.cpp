@@ -11,6 +11,7 @@
 #include "product/Match.h"
 #include "product/bind/ExpandMacros.h"
 #include "clang/Frontend/TextDiagnosticBuffer.h"
+#include "llvm/ADT/StringExtras.h"
 #include <optional>
 
 using namespace llvm;
