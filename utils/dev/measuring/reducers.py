@@ -3,8 +3,8 @@
 
 usage: measure reducers --cpachecker PATH [OPTION]... (FILE.set | FILE.yml | FOLDER)...
 
-Draws SV-COMP tasks for unreach-call from each path in turn, until CPAchecker's predicate analysis has left N of them
-unfinished. Its condition yields several residual programs: one for each of our reducers, and CPAchecker's own. Plain
+Draws SV-COMP tasks for unreach-call from each path in turn, until CPAchecker's predicate analysis has timed out on N of
+them. Its condition yields several residual programs: one for each of our reducers, and CPAchecker's own. Plain
 CBMC checks each, and libFuzzer tests those of the unsafe tasks. `identity` is the original program, so its column is
 also that of each tool alone. Programs that are equal byte for byte share one run.
 
@@ -12,6 +12,7 @@ The output directory keeps the conditions, the programs and the results. Repeati
 run. Exits with status 1 if a verdict is wrong, or if one of our reducers fails.
 """
 import concurrent.futures
+import contextlib
 import hashlib
 import json
 import os
@@ -63,17 +64,20 @@ class Experiment:
                          "--disable-java-assertions", "--output-path", self.folder,
                          *(word for setting in settings for word in ("--option", setting)), self.program], grace=60)
         (self.folder / f"{pathlib.Path(configuration).stem}.log").write_text(done.out + done.err)
-        return done.out
+        return done.out + done.err
 
     def first_verifier(self):
-        """Returns "finished", "unfinished" (there is a condition) or "failed"."""
+        """Returns "finished", "unfinished" (it has run out of time, and there is a condition) or "failed"."""
         def analyze():
-            output = self.cpachecker("components/predicateAnalysis-generate-cmc-condition.properties")
+            output = self.cpachecker("components/predicateAnalysis-generate-cmc-condition.properties",
+                                     "cpa.predicate.enableMemoryAssignmentFunctions=true")
             text = self.condition.read_text(errors="replace") if self.condition.exists() else ""
             # With this configuration, TRUE means only that the condition describes what is left.
             if "Verification result: FALSE" in output or "\nINITIAL STATE __TRUE;" in text:
                 return "finished"
-            return "unfinished" if text.rstrip().endswith("END AUTOMATON") else "failed"
+            # CPAchecker also writes a condition if it stops at unsupported code.
+            has_timed_out = re.search(r"CPU-time limit of \d+s has elapsed", output)
+            return "unfinished" if has_timed_out and text.rstrip().endswith("END AUTOMATON") else "failed"
         return remembered(self.folder / "first.json", analyze)
 
     def reduce(self, reducer):
@@ -126,13 +130,18 @@ class Experiment:
 
 def select(pool, args):
     """Returns the Experiments on the first N tasks that the predicate analysis does not finish."""
-    waiting, outcomes, chosen = chains.in_turn(args.paths, args.seed), [], []
-    while waiting and len(chosen) < args.n:
-        batch = [Experiment(args, task) for task in waiting[:args.n - len(chosen)]]
-        del waiting[:len(batch)]
-        for experiment, outcome in zip(batch, pool.map(Experiment.first_verifier, batch)):
+    def analyze(task):
+        experiment = Experiment(args, task)
+        return experiment, experiment.first_verifier()
+
+    outcomes, chosen = [], []
+    # Closing the iterator cancels the tasks that have not started.
+    with contextlib.closing(pool.map(analyze, chains.in_turn(args.paths, args.seed))) as results:
+        for experiment, outcome in results:
             outcomes.append(outcome)
             chosen += [experiment] * (outcome == "unfinished")
+            if len(chosen) == args.n:
+                break
     print(f"Of {len(outcomes)} tasks, the predicate analysis finishes {outcomes.count('finished')}, fails on "
           f"{outcomes.count('failed')}, and leaves a condition for {len(chosen)}.\n", flush=True)
     return chosen
