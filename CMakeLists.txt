@@ -99,6 +99,7 @@ function(precompile TARGET)
   list(TRANSFORM ARGN REPLACE "(.+)" "<\\1>")
   target_precompile_headers(${TARGET} PRIVATE ${ARGN})
 endfunction()
+# TARGET must have the flags of OWNER. Clang 22 rejects even another optimization level.
 function(reuse_precompiled TARGET OWNER)
   if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
     target_precompile_headers(${TARGET} REUSE_FROM ${OWNER})
@@ -158,31 +159,33 @@ list(FILTER HOT_SOURCES INCLUDE REGEX ${HOT})
 list(FILTER COLD_SOURCES EXCLUDE REGEX ${HOT})
 add_library(plugin-hot OBJECT ${HOT_SOURCES})
 by_folder(plugin-hot ${HOT_SOURCES})
-precompile(plugin-hot clang/AST/ASTContext.h clang/AST/Attr.h clang/AST/ExprCXX.h clang/AST/StmtOpenMP.h
+set(PLUGIN_HEADERS clang/AST/ASTContext.h clang/AST/Attr.h clang/AST/ExprCXX.h clang/AST/StmtOpenMP.h
   clang/Basic/Builtins.h clang/Basic/TargetInfo.h clang/Frontend/CompilerInstance.h llvm/Option/ArgList.h
   llvm/Support/FormatVariadic.h llvm/Support/thread.h deque set
   clang/Lex/Preprocessor.h llvm/ADT/BitVector.h llvm/ADT/SetVector.h llvm/ADT/StringExtras.h llvm/ADT/StringSet.h
   llvm/Support/JSON.h functional map optional
   product/Product.h shared/Reported.h support/Library.h support/Types.h support/ast/Children.h support/ast/LValue.h
   support/ast/Visitor.h support/options/Options.h support/source/Edits.h support/source/TokenBuffer.h)
+precompile(plugin-hot ${PLUGIN_HEADERS})
 
 # Adds a library that is loaded into Clang, with the sources in the remaining arguments.
 function(add_clang_module TARGET)
   add_library(${TARGET} MODULE ${ARGN})
   set_target_properties(${TARGET} PROPERTIES DEFINE_SYMBOL "")
   target_link_options(${TARGET} PRIVATE -Wl,-z,now -Wl,-Bsymbolic-functions)
-  reuse_precompiled(${TARGET} plugin-hot)
   by_folder(${TARGET} ${ARGN})
   install(TARGETS ${TARGET} LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR})
 endfunction()
 add_clang_module(transver-plugin ${COLD_SOURCES})
 target_link_libraries(transver-plugin PRIVATE automaton plugin-hot)
 set_target_properties(transver-plugin PROPERTIES OUTPUT_NAME transver-core)
+precompile(transver-plugin ${PLUGIN_HEADERS})
 optimize_lightly(transver-plugin)
 
 # The modules that the plugin loads on demand (plugin/frontend/Modules.cpp).
 file(GLOB_RECURSE SHAPES_SOURCES CONFIGURE_DEPENDS utils/engines/shapes/*.cpp)
 add_clang_module(transver-shapes ${SHAPES_SOURCES})
+reuse_precompiled(transver-shapes plugin-hot)
 file(GLOB API_SOURCES CONFIGURE_DEPENDS utils/harness/api/*.cpp)
 add_library(api OBJECT ${API_SOURCES})
 reuse_precompiled(api automaton)
@@ -191,6 +194,7 @@ optimize_lightly(api)
 file(GLOB HARNESS_SOURCES CONFIGURE_DEPENDS utils/harness/*.cpp)
 add_clang_module(transver-harness ${HARNESS_SOURCES})
 target_link_libraries(transver-harness PRIVATE api)
+reuse_precompiled(transver-harness transver-plugin)
 optimize_lightly(transver-harness)
 
 install(FILES ${AUTOMATA} automata/library.txt DESTINATION ${CMAKE_INSTALL_DATADIR}/transver/automata)

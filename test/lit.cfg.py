@@ -10,6 +10,7 @@
 #   %transver     the driver;  %transver-cc  the compiler wrapper
 #   %check, %chain  `transver check` and `transver chain` with the limits described below
 #   %explore      Inputs/explore, which executes a C file exhaustively:  %explore --expect false %t.c
+#   %llvm-major, %llvm-prefix   the version and the directory of the LLVM in use
 #   %FileCheck, %split-file, %not, %python
 #   %cases, %utils, %tools, %automata, %build   directories
 #
@@ -89,6 +90,8 @@ config.substitutions += [
     ("%FileCheck", os.path.join(config.test_tools_dir, "FileCheck")),
     ("%split-file", os.path.join(config.test_tools_dir, "split-file")),
     ("%not", os.path.join(config.test_tools_dir, "not")),
+    ("%llvm-major", config.llvm_major),
+    ("%llvm-prefix", os.path.dirname(tools)),
     ("%python", sys.executable),
     ("%cases", os.path.join(config.test_source_root, "cases")),
     ("%utils", os.path.join(root, "utils")),
