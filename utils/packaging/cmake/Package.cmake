@@ -1,15 +1,25 @@
 # SPDX-License-Identifier: Apache-2.0
-# Installs the files for find_package(TransVer), and configures `cpack` to build a Debian package.
+# Provides the files for find_package(TransVer), ends an installation with the next steps, and configures
+# `cpack` to build a Debian package.
 
 include(CMakePackageConfigHelpers)
 set(TRANSVER_CONFIG ${CMAKE_INSTALL_LIBDIR}/cmake/TransVer)
-write_basic_package_version_file(${CMAKE_BINARY_DIR}/TransVerConfigVersion.cmake COMPATIBILITY SameMajorVersion)
-file(CONFIGURE OUTPUT TransVerClang.cmake CONTENT [[
+write_basic_package_version_file(${CMAKE_BINARY_DIR}/${TRANSVER_CONFIG}/TransVerConfigVersion.cmake COMPATIBILITY SameMajorVersion)
+file(CONFIGURE OUTPUT ${TRANSVER_CONFIG}/TransVerClang.cmake CONTENT [[
 set(TRANSVER_CLANG "@LLVM_TOOLS_BINARY_DIR@/clang")
 set(TRANSVER_CLANG_MAJOR @LLVM_VERSION_MAJOR@)
 ]] @ONLY)
-install(FILES utils/packaging/cmake/TransVerConfig.cmake ${CMAKE_BINARY_DIR}/TransVerConfigVersion.cmake
-  ${CMAKE_BINARY_DIR}/TransVerClang.cmake DESTINATION ${TRANSVER_CONFIG})
+foreach(name TransVerConfig TransVerCommands)
+  configure_file(utils/packaging/cmake/${name}.cmake ${TRANSVER_CONFIG}/${name}.cmake COPYONLY)
+endforeach()
+install(DIRECTORY ${CMAKE_BINARY_DIR}/${TRANSVER_CONFIG}/ DESTINATION ${TRANSVER_CONFIG})
+
+configure_file(utils/packaging/next-steps.in next-steps @ONLY)
+install(PROGRAMS ${CMAKE_BINARY_DIR}/next-steps DESTINATION ${CMAKE_INSTALL_DATADIR}/transver)
+# A package prints them when it is installed.
+install(CODE [[if(NOT CMAKE_INSTALL_PREFIX MATCHES /_CPack_Packages/ AND "$ENV{DESTDIR}" STREQUAL "")
+  execute_process(COMMAND "${CMAKE_INSTALL_PREFIX}/share/transver/next-steps")
+endif()]])
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME transver)
@@ -28,5 +38,7 @@ set(CPACK_DEBIAN_PACKAGE_DEPENDS
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS cbmc)
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "frama-c-base, afl++, git, graphviz")
+set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${PROJECT_SOURCE_DIR}/utils/packaging/debian/postinst)
+set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_LIST_DIR}/DebianFiles.cmake)
 include(CPack)

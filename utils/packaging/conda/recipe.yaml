@@ -23,9 +23,11 @@ build:
     - export LDFLAGS=-fuse-ld=lld
     - >-
       cmake -G Ninja -B build-package -DCMAKE_INSTALL_PREFIX="$PREFIX" -DTRANSVER_LLVM_PREFIX="$PREFIX"
-      -DTRANSVER_CCACHE=OFF ${{ env.get("TRANSVER_CMAKE_FLAGS", default="") }}
+      -DTRANSVER_CCACHE=OFF -DBUILD_TESTING=OFF ${{ env.get("TRANSVER_CMAKE_FLAGS", default="") }}
     - cmake --build build-package --parallel "$CPU_COUNT"
-    - cmake --install build-package --strip
+    # With DESTDIR, the builder's own CBMC is not copied.
+    - DESTDIR=/. cmake --install build-package --strip
+    - install utils/packaging/conda/post-link.sh "$PREFIX/bin/.transver-post-link.sh"
 
 requirements:
   build:
@@ -59,6 +61,8 @@ tests:
   - script:
       - cp "$PREFIX/share/doc/transver/examples/average.c" .
       - transver transform --property no-overflow average.c -o - | grep reach_error
+      - clang -fplugin=libtransver.so -Xclang -plugin-arg-transver -Xclang no-overflow -c average.c
+      - grep reach_error average.no-overflow.c
       - transver-cc --property no-overflow average.c -o average
       - (yes 1999999999 | ./average 2>&1 || true) | grep no-overflow
 
