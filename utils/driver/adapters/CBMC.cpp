@@ -98,10 +98,9 @@ bool isValidityQuery(StringRef Line) {
 /// Returns true if the only failed checks in CBMC's output \p Log are harmless
 /// ones about pointer-validity queries (see isValidityQuery()).
 bool hasOnlyValidityFailures(StringRef Log) {
-  return Log.contains("VERIFICATION FAILED") &&
-         all_of(splitNonEmpty(Log, '\n'), [](StringRef L) {
-           return !L.contains(": FAILURE") || isValidityQuery(L);
-         });
+  return all_of(splitNonEmpty(Log, '\n'), [](StringRef L) {
+    return !L.contains(": FAILURE") || isValidityQuery(L);
+  });
 }
 
 /// Returns the failed checks in CBMC's output \p Log. Omits the program's own
@@ -362,7 +361,7 @@ Answer proveWithoutOverflow(std::vector<std::string> Command, Session &S) {
   *llvm::find(Command, S.T.Program) = S.file("overflows.c");
   Command.push_back("--signed-overflow-check");
   ProcessStatus E = S.run(Command);
-  if (E.Termination != ProcessStatus::How::Exited)
+  if (readCBMCVerdict(E, S.log()) == CBMCVerdict::None)
     return S.ended("cbmc", E);
   for (const Failure &F : failures(S.log()))
     if (F.Name.contains(".overflow."))
@@ -445,10 +444,11 @@ Answer runCBMC(StringRef Program, Session &S) {
       ExceededLimit = Reason;
       continue;
     }
-    if (Log.contains("VERIFICATION SUCCESSFUL") ||
-        hasOnlyValidityFailures(Log) ||
-        (!T.Prepared.OwnChecks.empty() && Log.contains("VERIFICATION FAILED") &&
-         failures(Log).empty()))
+    const CBMCVerdict Verdict = readCBMCVerdict(E, Log);
+    if (Verdict == CBMCVerdict::None)
+      return S.ended("cbmc", E);
+    if (Verdict == CBMCVerdict::Successful || hasOnlyValidityFailures(Log) ||
+        (!T.Prepared.OwnChecks.empty() && failures(Log).empty()))
       return T.Facts.HasAssembly
                  ? Answer::unknown("cbmc does not support inline assembly")
              : T.Facts.HasCleanups
@@ -457,8 +457,6 @@ Answer runCBMC(StringRef Program, Session &S) {
              : T.Property.OverflowMayDiverge
                  ? proveWithoutOverflow(With(Loops.options()), S)
                  : Answer::proof();
-    if (!Log.contains("VERIFICATION FAILED"))
-      return diagnoseFailure("cbmc", E, Log);
     if (T.Options.IsFollowed && !T.Facts.HasCleanups &&
         !T.Property.OverflowMayDiverge &&
         unlessSkipped(Answer::proof(), cbmcEngine(), S).K == Answer::Kind::True)
@@ -532,6 +530,16 @@ private:
 };
 
 } // namespace
+
+CBMCVerdict readCBMCVerdict(const ProcessStatus &E, StringRef Log) {
+  const auto Says = [&](StringRef Line) {
+    return is_contained(split(Log, '\n'), Line);
+  };
+  if (E.exitedWith(0) && Says("VERIFICATION SUCCESSFUL"))
+    return CBMCVerdict::Successful;
+  return E.exitedWith(10) && Says("VERIFICATION FAILED") ? CBMCVerdict::Failed
+                                                         : CBMCVerdict::None;
+}
 
 std::vector<std::string> allocationFlags(const Task &T) {
   if (T.Options.MallocMayFail)

@@ -78,7 +78,7 @@ Answer readAnswer(StringRef Engine, const Session &S, const ProcessStatus &E,
     if (IsFalse.match(Line))
       return Answer::alarm();
     if (IsTrue.match(Line))
-      return Answer::proof();
+      return E.exitedWith(0) ? Answer::proof() : S.ended(Engine, E);
   }
   return diagnoseFailure(Engine, E, S.log());
 }

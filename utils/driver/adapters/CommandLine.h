@@ -27,8 +27,8 @@ std::vector<std::string> commandOf(llvm::StringRef Line, Session &S,
 
 /// Returns the verdict of the engine that ran in \p S: a proof or an alarm,
 /// according to the last log line that matches the regular expression \p True
-/// or \p False. If no line matches, diagnoses the failure from the process
-/// status \p E.
+/// or \p False. A proof also needs the exit status 0. Without a verdict,
+/// diagnoses the failure from the process status \p E.
 Answer readAnswer(llvm::StringRef Engine, const Session &S,
                   const ProcessStatus &E, llvm::StringRef True,
                   llvm::StringRef False);

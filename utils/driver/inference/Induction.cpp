@@ -7,6 +7,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/adapters/CBMC.h"
 #include "driver/inference/Search.h"
 #include "driver/inference/SketchEngine.h"
 #include "llvm/ADT/StringExtras.h"
@@ -28,10 +29,11 @@ bool isBounded(StringRef Program, Session &S) {
     if (S.T.Property.OverflowMayDiverge)
       Command.push_back("--signed-overflow-check");
     // Leave time for the rest of the search.
-    if (S.run(Command, {}, S.timeForStep(3, 0.25)).Termination !=
-        ProcessStatus::How::Exited)
-      return false;
+    const ProcessStatus E = S.run(Command, {}, S.timeForStep(3, 0.25));
     StringRef Log = S.log();
+    const CBMCVerdict Verdict = readCBMCVerdict(E, Log);
+    if (Verdict == CBMCVerdict::None)
+      return false;
     // CBMC treats a function without a body as a no-op. That is sound only for
     // the verifier primitives.
     for (auto [At, Rest] = Log.split("no body for "); !Rest.empty();
@@ -41,7 +43,7 @@ bool isBounded(StringRef Program, Session &S) {
           Name.take_front(11) != "reach_error")
         return false;
     }
-    if (Log.contains("VERIFICATION SUCCESSFUL"))
+    if (Verdict == CBMCVerdict::Successful)
       return true;
     for (StringRef Line : split(Log, '\n'))
       if (Line.contains(".overflow.") && Line.contains(": FAILURE"))

@@ -108,9 +108,7 @@ std::optional<std::vector<Path>> SketchOracle::check(const Filling &With,
   if (With.TracesIterations)
     Command.push_back("--trace");
   const ProcessStatus E = S.run(Command, {}, Seconds);
-  if (E.Termination != ProcessStatus::How::Exited ||
-      !StringRef(S.log()).contains("\nVERIFICATION ") ||
-      StringRef(S.log()).contains("\nVERIFICATION ERROR")) {
+  if (readCBMCVerdict(E, S.log()) == CBMCVerdict::None) {
     Failure = S.ended("cbmc", E);
     return {};
   }
