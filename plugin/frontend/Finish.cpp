@@ -13,7 +13,6 @@
 #include "support/ast/HostedScope.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/FileSystem.h"
 #include <set>
 
 using namespace clang;
@@ -165,11 +164,6 @@ bool Job::reportOutputError(const FirstError &Found) {
 /// Replaces the transformed program New with the untransformed translation
 /// unit.
 bool Job::fallBack() {
-  // Delete any report from an earlier run, which would otherwise appear to
-  // describe this output.
-  if (llvm::sys::fs::is_regular_file(Opts.Report) &&
-      !llvm::sys::fs::equivalent(Opts.Report, Input))
-    (void)llvm::sys::fs::remove(Opts.Report);
   Options Plain;
   Plain.Prof = Profile::Native;
   Plain.LineMarkers = Opts.LineMarkers;
@@ -267,8 +261,6 @@ bool Job::write() {
                             std::make_pair(&Opts.Report, &New.Report)}) {
     if (Path->empty())
       continue;
-    if (Input != "-" && llvm::sys::fs::equivalent(*Path, Input))
-      return fail("'" + *Path + "' is both input and output");
     if (llvm::Error E = Files.add(*Path, *Text))
       return fail(toString(std::move(E)));
   }

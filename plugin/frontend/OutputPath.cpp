@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/OutputPath.h"
+#include "shared/OwnFiles.h"
+#include "shared/Reported.h"
 #include "support/Compat.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -114,9 +116,47 @@ bool isRecordedByCcache() {
          !fs::equivalent(Original, Current);
 }
 
+/// Returns the files that the options of this run name for reading.
+std::vector<std::string> inputsOf(StringRef Input, const Options &Opts,
+                                  ArrayRef<std::string> Models) {
+  std::vector<std::string> Inputs = {Input.str(),         Opts.Condition.File,
+                                     Opts.Condition.Base, Opts.Library,
+                                     Opts.Findings,       Opts.Proved};
+  llvm::append_range(Inputs, Opts.With);
+  llvm::append_range(Inputs, Models);
+  for (const Options::Source &Source : Opts.Automata)
+    if (Source.IsFile)
+      Inputs.push_back(Source.Name);
+  return Inputs;
+}
+
+/// Returns true if \p Path holds a report of the plugin, which has no comment.
+bool isReport(StringRef Path) {
+  const auto Buffer = llvm::MemoryBuffer::getFile(Path);
+  return Buffer && (*Buffer)->getBuffer().contains("\"automata\"") &&
+         !llvm::errorToBool(
+             reported::parse((*Buffer)->getBuffer()).takeError());
+}
+
+/// Removes what an earlier run has written, unless it is read-only. Doing so
+/// before the work covers every kind of failure, even a crash.
+void removeEarlierOutputs(const Options &Opts, ArrayRef<std::string> Inputs) {
+  std::vector<std::string> Paths = {Opts.Output, Opts.Report};
+  if (StringRef Stem = Opts.Output; Stem.consume_back(".c"))
+    Paths.push_back((Stem + ".h").str());
+  for (const std::string &Path : Paths)
+    if (Path != "-" &&
+        fs::get_file_type(Path, /*Follow=*/false) ==
+            fs::file_type::regular_file &&
+        (isOwnFile(Path) || (Path == Opts.Report && isReport(Path))) &&
+        fs::can_write(Path) && objectionToWriting(Path, Inputs).empty())
+      (void)fs::remove(Path);
+}
+
 } // namespace
 
-bool chooseOutput(const CompilerInstance &CI, StringRef Input, Options &Opts) {
+bool chooseOutput(const CompilerInstance &CI, StringRef Input,
+                  ArrayRef<std::string> Models, Options &Opts) {
   DiagnosticsEngine &Diags = CI.getDiagnostics();
   if (!Opts.OutputDir.empty()) {
     llvm::Expected<std::string> Mirror = createMirror(Input, Opts);
@@ -129,6 +169,14 @@ bool chooseOutput(const CompilerInstance &CI, StringRef Input, Options &Opts) {
     Opts.Output =
         Opts.isDump() ? "-" : stemOfObject(CI, Input) + outputSuffix(Opts);
   }
+  const std::vector<std::string> Inputs = inputsOf(Input, Opts, Models);
+  for (const std::string &File : {Opts.Output, Opts.Report})
+    if (const std::string Objection = objectionToWriting(File, Inputs);
+        !Objection.empty()) {
+      error(Diags, Objection);
+      return false;
+    }
+  removeEarlierOutputs(Opts, Inputs);
   // On a hit, the plugin does not run, but ccache repeats this message. It is
   // not about the program, so neither -w nor -Werror applies to it.
   for (const std::string &File : {Opts.Output, Opts.Report})

@@ -85,12 +85,13 @@ public:
     if (IsIdle || (Opts.LeavesOthers && otherLanguage(CI, Input)))
       return std::make_unique<ASTConsumer>();
     auto Automata = std::make_shared<LoadedAutomata>();
-    if (!checkLanguage(CI, Input) || !readBase(CI, Input, Opts.Condition) ||
+    if (!checkLanguage(CI, Input) ||
+        !chooseOutput(CI, nameOf(Input), ModelOpts.Models, Opts) ||
+        !readBase(CI, Input, Opts.Condition) ||
         !loadAutomata(Opts, CI.getDiagnostics(), CI.getSourceManager(),
                       *Automata) ||
         !planStages(Opts, *Automata, CI.getDiagnostics()) ||
-        !checkCoverage(CI, *Automata) || !chooseForm(CI, Input, *Automata) ||
-        !chooseOutput(CI, nameOf(Input), Opts)) {
+        !checkCoverage(CI, *Automata) || !chooseForm(CI, Input, *Automata)) {
       // A precompiled AST cannot be replaced by an empty unit.
       if (Input.getKind().getFormat() != InputKind::Precompiled)
         compileNothing(CI);

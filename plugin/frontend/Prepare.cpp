@@ -5,7 +5,6 @@
 #include "frontend/Job.h"
 #include "output/Object.h"
 #include "support/Compat.h"
-#include "llvm/Support/FileSystem.h"
 
 using namespace clang;
 
@@ -35,14 +34,9 @@ bool Job::compileObject() {
 bool Job::linkUnits() {
   std::vector<FrontendInputFile> Inputs = {currentInput(CI)};
   const InputKind Kind = Inputs[0].getKind();
-  for (const std::string &File : Opts.With) {
-    if (llvm::sys::fs::equivalent(File, Opts.Output)) {
-      compileNothing(CI);
-      return fail("'" + File + "' is both input and output");
-    }
+  for (const std::string &File : Opts.With)
     Inputs.emplace_back(File, InputKind(Kind.getLanguage(), Kind.getFormat(),
                                         compat::endsWith(File, ".i")));
-  }
   Replacement = compileLinkedUnits(CI, Inputs, *Automata, Opts);
   return true;
 }

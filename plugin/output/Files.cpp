@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "output/Files.h"
+#include "shared/OwnFiles.h"
 #include "llvm/Support/raw_ostream.h"
 #include <cstdio>
 #include <fcntl.h>
@@ -67,6 +68,9 @@ Error OutputFiles::add(StringRef Path, StringRef Text) {
     Directs.push_back({Path.str(), Text});
     return Error::success();
   }
+  if (const std::string Objection = objectionToWriting(Path);
+      !Objection.empty())
+    return createStringError(inconvertibleErrorCode(), Twine(Objection));
   // Like a compiler, do not replace a read-only file.
   if (Exists)
     if (std::error_code EC = sys::fs::access(Path, sys::fs::AccessMode::Write))
@@ -76,6 +80,7 @@ Error OutputFiles::add(StringRef Path, StringRef Text) {
   if (!Temporary)
     return named(Path, Temporary.takeError());
   Files.push_back({Path.str(), std::move(*Temporary)});
+  markAsOwn(Files.back().Temporary.FD);
   raw_fd_ostream OS(Files.back().Temporary.FD, /*shouldClose=*/false);
   OS << Text;
   OS.flush();

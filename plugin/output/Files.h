@@ -14,8 +14,9 @@ namespace transver {
 
 /// The output files of one transformation. Each is written to a temporary file
 /// in its directory, and commit() renames them once all are complete. Readers
-/// thus never see a partial file, and a failure keeps the old files. Pipes and
-/// devices are written directly; "-" is standard output.
+/// thus never see a partial file. The user's sources are never replaced
+/// (shared/OwnFiles.h). Pipes and devices are written directly; "-" is standard
+/// output.
 class OutputFiles {
 public:
   OutputFiles() = default;

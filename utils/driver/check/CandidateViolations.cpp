@@ -13,6 +13,7 @@
 #include "driver/support/Limits.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
+#include "shared/OwnFiles.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -111,9 +112,9 @@ std::string testOf(const CheckedFunction &A, StringRef Path) {
   append_range(Command, LinkFlags);
   for (const std::string &Arg : Command)
     Text += " " + shellWord(Arg);
-  return Text +
-         " && ./a.out\n//\n// fails until the violation is fixed.\n#undef "
-         "main\n"
+  return Text + " && ./a.out\n//\n// fails until the violation is fixed.\n// " +
+         Signature +
+         "\n#undef main\n"
          "#define main main_of_program\n" +
          programWith(*A.Unit, A.Main, Path) +
          "\nconst char *__asan_default_options(void) { return \"" +

@@ -18,6 +18,7 @@
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
 #include "harness/api/Names.h"
+#include "shared/OwnFiles.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
@@ -311,11 +312,11 @@ private:
     append_range(Words, L.buildArguments(V.Reproducer, Bug.Trigger.Entry));
     for (const std::string &Word : Words)
       Command += " " + shellWord(Word);
-    V.Test =
-        formatv("// {0}:{1}: {2}\n// Run: {3} && {4}\n{5}", Bug.Where.File,
-                Bug.Where.Line, V.Alarm.Events[0].Operation, Command,
-                IsFirst ? "./a.out" : "! ./a.out 2>&1 | grep 'runtime error'",
-                Bug.Trigger.Source);
+    V.Test = formatv(
+        "// {0}:{1}: {2}\n// Run: {3} && {4}\n// {5}\n{6}", Bug.Where.File,
+        Bug.Where.Line, V.Alarm.Events[0].Operation, Command,
+        IsFirst ? "./a.out" : "! ./a.out 2>&1 | grep 'runtime error'",
+        Signature, Bug.Trigger.Source);
     if (Options.Reviewed)
       V.Test = Options.Reviewed->movePaths(V.Test, Options.Reviewed->Root);
     Reproducers[Bug.Number] = {V.Reproducer, V.Test};

@@ -33,6 +33,7 @@
 #include "driver/program/ExcludedExecutions.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Process.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/ADT/StringExtras.h"
@@ -248,8 +249,7 @@ void Chain::keep(StringRef Path, const Twine &Name) const {
   SmallString<128> To(Args.get("--keep"));
   To += "/";
   Name.toVector(To);
-  if (std::error_code Error = sys::fs::copy_file(Path, To))
-    fail("cannot write '" + To + "': " + Error.message());
+  (void)writeFile(To, readTrustedFile(Path));
 }
 
 /// Builds the residual program of the file \p About, without the paths that \p

@@ -8,6 +8,7 @@
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
 #include "harness/api/Names.h"
+#include "shared/OwnFiles.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
@@ -51,6 +52,7 @@ static std::string ossFuzzBuildScript(const Library &L, StringRef Dir) {
                                            : Flags) += " " + shellWord(Word);
   }
   return formatv(R"(#!/bin/bash -eu
+# {4}
 # Runs in the project's top directory. OSS-Fuzz and ClusterFuzzLite set the variables.
 here={0}
 objects=()
@@ -62,7 +64,7 @@ $CXX $CXXFLAGS "${{objects[@]}" $LIB_FUZZING_ENGINE{3} -o "$OUT/harness"
 cp "$here/harness.dict" "$OUT"
 python3 -m zipfile -c "$OUT/harness_seed_corpus.zip" "$here"/seeds/*
 )",
-                 shellWord(Dir), Sources, Flags, Libraries);
+                 shellWord(Dir), Sources, Flags, Libraries, Signature);
 }
 
 static bool writeOSSFuzzProject(const Arguments &Args, const Library &L,
@@ -72,13 +74,15 @@ static bool writeOSSFuzzProject(const Arguments &Args, const Library &L,
     return reportFailure("cannot create '" + Dir + "': " + Failure.message());
   writeLibrarySeeds(Args, L, Dir + "/seeds");
   const std::string Inside = pathBetween(L.Root, realPath(Dir));
+  const std::string Comment = "# " + std::string(Signature) + "\n";
   return writeHarness(L.Harness, Dir + "/harness.c") &&
-         writeFile(Dir + "/harness.dict", makeDictionary(L)) &&
-         writeFile(Dir + "/project.yaml", "language: c\n") &&
+         writeFile(Dir + "/harness.dict", Comment + makeDictionary(L)) &&
+         writeFile(Dir + "/project.yaml", Comment + "language: c\n") &&
          writeFile(Dir + "/build.sh", ossFuzzBuildScript(L, Inside)) &&
          writeFile(Dir + "/Dockerfile",
-                   "FROM gcr.io/oss-fuzz-base/base-builder\nCOPY . "
-                   "$SRC/project\nWORKDIR $SRC/project\nCOPY " +
+                   Comment +
+                       "FROM gcr.io/oss-fuzz-base/base-builder\nCOPY . "
+                       "$SRC/project\nWORKDIR $SRC/project\nCOPY " +
                        Inside + "/build.sh $SRC/\n");
 }
 
@@ -91,11 +95,6 @@ static int generateHarness(const Arguments &Given) {
     return 1;
   if (Files.empty())
     return fail("no input file, see 'transver harness --help'");
-  const StringRef Output = Args.get("-o", "-");
-  if (any_of(Files, [&](const std::string &File) {
-        return sys::fs::equivalent(File, Output);
-      }))
-    return fail("'" + Output + "' is both input and output");
   // The index is only needed for the compiler's errors.
   const std::optional<Project> P = loadProject(Args);
   if (!P ||
@@ -116,7 +115,7 @@ static int generateHarness(const Arguments &Given) {
   return Args.has(OSSFuzzOption.Name)
              ? !writeOSSFuzzProject(Args, *L,
                                     Args.get(OSSFuzzOption.Name).str())
-             : !writeHarness(L->Harness, Output);
+             : !writeHarness(L->Harness, Args.get("-o", "-"));
 }
 
 const CommandInfo HarnessCommand = {

@@ -10,6 +10,7 @@
 #include "driver/check/FunctionChecker.h"
 #include "driver/commands/Commands.h"
 #include "driver/commands/Manual.h"
+#include "driver/commands/Protect.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/portfolio/EngineSelection.h"
 #include "driver/support/Clang.h"
@@ -88,7 +89,7 @@ int main(int Count, const char **Argv) {
       case Parsed::Error:
         return Command->ErrorStatus;
       case Parsed::Arguments:
-        if (!parseRequest(*Command, Args))
+        if (!parseRequest(*Command, Args) || !protectUsersFiles(Args))
           return Command->ErrorStatus;
         // `check` and `harness` read the compilation database themselves, to
         // process each input file with that file's flags.

@@ -18,9 +18,6 @@ bool checkOutputPaths(const CheckRequest &Request) {
       To.NeedsPages && To.Page.empty() ? "report.html" : To.Page};
   append_range(Paths, To.Witnesses);
   return all_of(Paths, [&](const std::string &Path) {
-    for (const std::string &File : Request.Files)
-      if (sys::fs::equivalent(File, Path))
-        return reportFailure("'" + Path + "' is both input and output");
     return Path.empty() || checkWritable(Path);
   });
 }

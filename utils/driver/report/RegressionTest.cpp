@@ -6,6 +6,7 @@
 #include "driver/portfolio/Models.h"
 #include "driver/support/Paths.h"
 #include "shared/LineMarker.h"
+#include "shared/OwnFiles.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/ScopeExit.h"
 #include "llvm/ADT/SmallString.h"
@@ -172,9 +173,10 @@ bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
   std::string Own;
   for (const std::string &Flag : Request.ClangFlags)
     Own += " " + Flag;
-  Text +=
-      ".\n//\n//     clang " + join(Flags, " ") + Own + " " + Name +
-      " && timeout 10 ./a.out\n//\n// fails until the violation is fixed.\n";
+  Text += ".\n//\n//     clang " + join(Flags, " ") + Own + " " + Name +
+          " && timeout 10 ./a.out\n//\n// fails until the violation is "
+          "fixed.\n// " +
+          Signature + "\n";
   if (HasEntry)
     Text += "#define main main_of_program\n";
   for (const std::string &File : Request.Files)
@@ -190,7 +192,7 @@ bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
   // Compile the test in the directory where it will be stored, because its
   // #include paths are relative to that directory.
   const std::string New = (Path + ".new.c").str();
-  if (!writeFile(New, Text))
+  if (!checkWritable(Path) || !writeFile(New, Text))
     return false;
   auto Bury = make_scope_exit([&] { (void)sys::fs::remove(New); });
   const std::string Tried = Dir.file("test"), Log = Dir.file("test.log");

@@ -4,6 +4,7 @@
 #include "driver/support/Files.h"
 #include "driver/support/Paths.h"
 #include "shared/Documents.h"
+#include "shared/OwnFiles.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/Twine.h"
@@ -22,6 +23,7 @@ std::error_code writeWholeFile(StringRef Path, StringRef Text) {
   if (std::error_code Error =
           sys::fs::createUniqueFile(Path + ".%%%%%%", File, Temporary))
     return Error;
+  markAsOwn(File);
   raw_fd_ostream OS(File, /*shouldClose=*/true);
   OS << Text;
   OS.close();

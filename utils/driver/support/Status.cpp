@@ -3,6 +3,7 @@
 
 #include "driver/support/Status.h"
 #include "driver/support/Files.h"
+#include "shared/OwnFiles.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/raw_ostream.h"
 
@@ -17,9 +18,16 @@ static bool isSpecialFile(StringRef Path) {
          (Path.take_front(5) == "/dev/" && sys::fs::is_symlink_file(Path));
 }
 
+static bool checkReplaceable(StringRef Path) {
+  const std::string Objection = objectionToWriting(Path);
+  return Objection.empty() || reportFailure(Objection);
+}
+
 bool checkWritable(StringRef Path) {
   if (Path == "-" || isSpecialFile(Path))
     return true;
+  if (!checkReplaceable(Path))
+    return false;
   SmallString<128> Probe;
   std::error_code Error = std::make_error_code(std::errc::is_a_directory);
   if (!sys::fs::is_directory(Path) &&
@@ -45,6 +53,8 @@ bool writeFile(StringRef Path, StringRef Text) {
     outs() << Text;
     return true;
   }
+  if (!isSpecialFile(Path) && !checkReplaceable(Path))
+    return false;
   std::error_code Error =
       isSpecialFile(Path) ? overwrite(Path, Text) : writeWholeFile(Path, Text);
   if (Error)
