@@ -1,6 +1,7 @@
 //===- Finish.cpp - The stages after printing -----------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
+#include "frontend/Blame.h"
 #include "frontend/Job.h"
 #include "frontend/SecondStage.h"
 #include "output/Coverage.h"
@@ -121,7 +122,9 @@ bool Job::lowerForProfile(FirstError &Found) {
 bool Job::verify(FirstError &Found) {
   const bool IsC = Opts.LoopAbstraction == LoopAbstractionKind::None ||
                    Opts.LoopAbstraction == LoopAbstractionKind::Induction;
-  const bool IsParsedAnyway = Result || Automata->Then;
+  // The compiler would show a mistake of the user's automaton in generated code.
+  const bool IsParsedAnyway =
+      (Result && !hasCustomAutomata(*Automata)) || Automata->Then;
   const bool MustCheck =
       !New.Unchanged &&
       (Opts.FallsBack || (Opts.Verify == VerifyMode::Yes && !IsParsedAnyway));
@@ -147,14 +150,16 @@ bool Job::verify(FirstError &Found) {
 bool Job::reportOutputError(const FirstError &Found) {
   // With emit=object, compileTransformed() handles the fallback.
   const bool FallsBack = Opts.FallsBack && !Result;
+  const auto Level =
+      FallsBack ? DiagnosticsEngine::Warning : DiagnosticsEngine::Error;
+  if (blameAutomaton(*this, Level))
+    return FallsBack;
   SourceManager &SM = CI.getSourceManager();
   const auto File = CI.getFileManager().getOptionalFileRef(Found.File);
   const SourceLocation Loc =
       File ? SM.translateFileLineCol(&File->getFileEntry(), Found.Line, 1)
            : SourceLocation();
-  diagnose(CI.getDiagnostics(),
-           FallsBack ? DiagnosticsEngine::Warning : DiagnosticsEngine::Error,
-           Loc,
+  diagnose(CI.getDiagnostics(), Level, Loc,
            "internal error: the code generated here does not compile: "
            "%0%select{|; writing the program unchanged}1")
       << Found.Message << FallsBack;
@@ -243,11 +248,13 @@ bool Job::runSecondStage() {
   Then.Undefinitions = Opts.Undefinitions;
   Then.Woven.Report = New.Report;
   if (!parseText(CI, Then.Woven.Waiting.Declarations + New.Text,
-                 unitName(Input), [&](CompilerInstance &Nested) {
+                 unitName(Input),
+                 [&](CompilerInstance &Nested) {
                    return createTransformer(Nested, Then,
                                             Automata->SecondStageAutomata,
                                             Input, Result);
-                 }))
+                 }) &&
+      !blameAutomaton(*this, DiagnosticsEngine::Error))
     error(CI.getDiagnostics(),
           "the second transformation stage failed on the instrumented program");
   return false;

@@ -19,7 +19,7 @@ std::vector<WovenAutomaton> LoadedAutomata::all() const {
   for (const auto &E : Entries)
     for (const Automaton &A : E->Parsed.Automata)
       All.push_back({&A, E->Property.empty() ? A.Name : E->Property,
-                     E->Property.empty()});
+                     E->Property.empty(), E->IsCustom ? &E->Text : nullptr});
   return All;
 }
 
@@ -173,9 +173,9 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
       continue;
     }
     E->Parsed = parseAutomata(E->Text);
+    E->IsCustom = Source.IsFile || !isBuiltInProperty(Source.Name, Directories);
     // A built-in property means the same in every program, apart from RANK.
-    E->IsUnbound = !Opts.Rank.empty() || Source.IsFile ||
-                   !isBuiltInProperty(Source.Name, Directories);
+    E->IsUnbound = E->IsCustom || !Opts.Rank.empty();
     if (!Opts.isDump())
       rejectBlankEdges(E->Parsed);
     showMessages(E->Text, E->Parsed.Diagnostics, Diags, SM);

@@ -23,6 +23,7 @@ struct LoadedAutomata {
     ParsedAutomata Parsed;
     /// Parsed may still mention the program's macros (Binding.h).
     bool IsUnbound = false;
+    bool IsCustom = false; ///< The user wrote or changed Text.
   };
   std::vector<std::unique_ptr<Entry>> Entries;
   /// The names of the original translation units (Binding.h).

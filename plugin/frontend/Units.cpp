@@ -31,6 +31,7 @@
 #include "weave/OpenUnit.h"
 #include "weave/UnitReport.h"
 #include "weave/discharge/AutomatonQueries.h"
+#include "weave/discharge/PatternMistakes.h"
 #include "weave/ghost/AssignedFlags.h"
 #include "weave/unit/OtherUnits.h"
 #include "clang/AST/Attr.h"
@@ -183,12 +184,7 @@ bool mayExitWhenIdle(const LoadedAutomata &Automata, bool IsTested) {
 /// refer to.
 bool namesExist(const LoadedAutomata &Automata, const ASTContext &Context) {
   return llvm::all_of(Automata.all(), [&](const WovenAutomaton &W) {
-    return !W.IsUsers ||
-           (explainVacuity(*W.A, Context).empty() &&
-            findMisspelledCallee(
-                *W.A, Context,
-                findObservedFunctions(*W.A, getLinkedDecls(Context)))
-                .empty());
+    return !W.IsUsers || !hasMistakenCallee(*W.A, Context);
   });
 }
 

@@ -43,15 +43,21 @@ Expected<std::unique_ptr<MemoryBuffer>> readInput(const std::string &Path) {
   return MemoryBuffer::getMemBufferCopy((*Text)->getBuffer(), Path);
 }
 
+clang::SourceLocation locate(const SourceText &Text, TextRange Range,
+                             clang::SourceManager &SM) {
+  if (Range.Buffer >= Text.Buffers.size())
+    return {};
+  const MemoryBuffer &Buffer = *Text.Buffers[Range.Buffer];
+  return SM
+      .getLocForStartOfFile(SM.createFileID(MemoryBuffer::getMemBufferCopy(
+          Buffer.getBuffer(), Buffer.getBufferIdentifier())))
+      .getLocWithOffset(Range.Begin);
+}
+
 void showMessages(const SourceText &Text,
                   llvm::ArrayRef<AutomatonDiagnostic> Messages,
                   clang::DiagnosticsEngine &Diags, clang::SourceManager &SM) {
   using namespace clang;
-  std::vector<SourceLocation> Starts;
-  for (const auto &Buffer : Text.Buffers)
-    Starts.push_back(SM.getLocForStartOfFile(
-        SM.createFileID(llvm::MemoryBuffer::getMemBufferCopy(
-            Buffer->getBuffer(), Buffer->getBufferIdentifier()))));
   for (const AutomatonDiagnostic &D : Messages) {
     DiagnosticsEngine::Level Level =
         D.L == AutomatonDiagnostic::Level::Error ? DiagnosticsEngine::Error
@@ -59,14 +65,13 @@ void showMessages(const SourceText &Text,
             ? DiagnosticsEngine::Warning
             : DiagnosticsEngine::Note;
     unsigned Id = Diags.getCustomDiagID(Level, "%0");
-    if (D.Range.Buffer >= Starts.size()) {
+    const SourceLocation Begin = locate(Text, D.Range, SM);
+    if (Begin.isInvalid()) {
       Diags.Report(Id) << D.Message;
       continue;
     }
-    SourceLocation Begin =
-        Starts[D.Range.Buffer].getLocWithOffset(D.Range.Begin);
-    SourceLocation End = Starts[D.Range.Buffer].getLocWithOffset(
-        std::max(D.Range.Begin, D.Range.End));
+    const SourceLocation End = Begin.getLocWithOffset(
+        std::max(D.Range.Begin, D.Range.End) - D.Range.Begin);
     DiagnosticBuilder Builder = Diags.Report(Begin, Id);
     Builder << D.Message
             << CharSourceRange::getCharRange(SourceRange(Begin, End));

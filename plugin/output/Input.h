@@ -17,6 +17,10 @@ namespace transver {
 llvm::Expected<std::unique_ptr<llvm::MemoryBuffer>>
 readInput(const std::string &Path);
 
+/// Returns a location of \p SM for the start of \p Range in an automaton.
+clang::SourceLocation locate(const SourceText &Text, TextRange Range,
+                             clang::SourceManager &SM);
+
 /// Reports an automaton's diagnostics through Clang's engine, so that they are
 /// formatted and counted like Clang's own.
 void showMessages(const SourceText &Text,

@@ -20,6 +20,7 @@
 #include "weave/UnitReport.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/InferredFacts.h"
+#include "weave/discharge/PatternMistakes.h"
 #include "weave/discharge/SiteKinds.h"
 #include "weave/discharge/Suppressions.h"
 #include "weave/discharge/Unobserved.h"
@@ -458,37 +459,10 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
 
 void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
-  // With separate compilation, another unit may contain the matching
-  // operations.
-  if (Opts.IsPart || Opts.IsPruned)
-    return;
-  for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
-    if (!IsUsers[I] || !expectsOperations(*Unit.Automata[I]))
-      continue;
-    const std::string Typo = findMisspelledCallee(
-        *Unit.Automata[I], Unit.Context,
-        findObservedFunctions(*Unit.Automata[I], getLinkedDecls(Unit.Context)));
-    if (Unit.IsOpen) {
-      if (!Typo.empty() && !Opts.IsQuiet)
-        advise(Diags, DiagnosticsEngine::Warning, {},
-               "transver: automaton '" + Unit.Names[I] + "': " + Typo);
-      continue;
-    }
-    std::string Reason = explainVacuity(*Unit.Automata[I], Unit.Context);
-    if (!Of[I].HasMatched || !Reason.empty())
-      Reason = (Of[I].HasMatched ? "no operation can violate it"
-                                 : "0 operations matched") +
-               (Reason.empty() ? Reason : ": " + Reason);
-    else if (!Typo.empty())
-      Reason = Typo;
-    else
-      continue;
-    if (!Opts.IsQuiet)
-      diagnose(Diags, DiagnosticsEngine::Warning, {}, "automaton '%0': %1")
-          << Unit.Names[I] << Reason;
-    Report.addCaveat(I, Reason);
-  }
-  if (!Opts.IsQuiet && !Unit.IsOpen)
+  for (unsigned I = 0; I < Unit.Automata.size(); ++I)
+    if (IsUsers[I])
+      reportPatternMistakes(Unit, I, Of[I].HasMatched);
+  if (!Opts.IsQuiet && !Unit.IsOpen && !Opts.IsPart && !Opts.IsPruned)
     Ignores.forEachUnused(Unit.Names, [&](const Ignored &Rule) {
       diagnose(Diags, DiagnosticsEngine::Warning, {},
                "%0:%1: this suppression matches no check")
@@ -555,8 +529,8 @@ void addDefinitions(UnitWeave &Unit, GhostState &Ghost, bool KeepsError,
 
 WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                   const std::vector<WovenAutomaton> &Given,
-                  const Options &Requested, StringRef InputName,
-                  EditSet &Edits) {
+                  const Options &Requested, StringRef InputName, EditSet &Edits,
+                  OriginMarks *Marks) {
   assert(llvm::none_of(Given,
                        [](const WovenAutomaton &W) {
                          return W.A->K == Automaton::Kind::Condition;
@@ -611,6 +585,9 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   UnitWeave Unit{Context, Tokens, Edits,  Opts,    Automata, NameOf,
                  {},      Fresh,  Shared, RangeOf, Report};
   Unit.IsOpen = IsOpen;
+  Unit.Marks = Marks;
+  for (const WovenAutomaton &W : Given)
+    Unit.TextOf[W.A] = W.Text;
   const llvm::DenseSet<const Stmt *> TerminatingLoops =
       reportProgramFacts(Unit, CFAs, Known);
   if (Opts.UsesValueAnalysis) {

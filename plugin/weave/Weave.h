@@ -23,12 +23,17 @@
 
 namespace transver {
 
+class OriginMarks;
+struct SourceText;
+
 /// An automaton and the name that diagnostics and the report use for it.
 struct WovenAutomaton {
   const Automaton *A;
   std::string Name;
   /// True if the user wrote the automaton, false if it is a built-in property.
   bool IsUsers = false;
+  /// The automaton's source; null unless the user wrote or changed it.
+  const SourceText *Text = nullptr;
 };
 
 /// What weave() produces in addition to the token edits.
@@ -44,11 +49,11 @@ struct WeaveResult {
 };
 
 /// Weaves \p Automata into the translation unit, in the given order, and adds
-/// the resulting token edits to \p Edits.
+/// the resulting token edits to \p Edits. For \p Marks, see Origins.h.
 WeaveResult weave(clang::ASTContext &Context, const TokenBuffer &Tokens,
                   const std::vector<WovenAutomaton> &Automata,
                   const Options &Opts, llvm::StringRef InputName,
-                  EditSet &Edits);
+                  EditSet &Edits, OriginMarks *Marks = nullptr);
 
 } // namespace transver
 

@@ -1,11 +1,9 @@
 //===- AutomatonQueries.h - What an automaton can detect --------*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// Static queries that relate an automaton to the program. They find vacuous
-// properties: a pattern with a misspelled function name matches nothing, so the
-// program would be proved correct trivially. They also recognize automata that
-// a static analysis can replace, and operations that an automaton cannot
-// observe.
+// Static queries that relate an automaton to the program. They recognize
+// automata that a static analysis can replace, and operations that an automaton
+// cannot observe.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,21 +18,6 @@
 #include <string>
 
 namespace transver {
-
-/// Explains why automaton \p A can never report a violation in this program, if
-/// the cause is a pattern that names an undeclared function. The result is a
-/// message such as "there is no function 'lokc'; did you mean 'lock'?". Returns
-/// an empty string if \p A can reach an error, or if it cannot for a reason
-/// that is independent of the program.
-std::string explainVacuity(const Automaton &A,
-                           const clang::ASTContext &Context);
-
-/// Like explainVacuity(), for a unit that need not declare every function of the
-/// program. Returns a message only if a pattern names an undeclared function, and
-/// the unit uses one with nearly that name which is not in \p Observed.
-std::string findMisspelledCallee(const Automaton &A,
-                                 const clang::ASTContext &Context,
-                                 const llvm::StringSet<> &Observed);
 
 /// Returns true if automaton \p A checks only for memory leaks, that is, all
 /// its assertions have the form `!LOST(set)`.

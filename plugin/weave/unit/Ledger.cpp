@@ -19,18 +19,23 @@ static bool onlyEmitsTrace(const Site &S) {
   });
 }
 
-void Ledger::refuse(ArrayRef<const Site *> Sites, StringRef Reason) {
+void Ledger::refuse(ArrayRef<const Site *> Sites, StringRef Reason,
+                    const std::optional<Origin> &Cause) {
   assert((Sites.empty() || !Reason.empty()) &&
          "a check is dropped without a reason");
   for (const Site *S : Sites) {
     if (!Settled.insert(S).second)
       continue;
     if (!onlyEmitsTrace(*S)) {
-      diagnose(Unit.Context.getDiagnostics(),
-               Unit.Opts.SkipIsRemark ? DiagnosticsEngine::Remark
-                                      : DiagnosticsEngine::Error,
-               locationOf(*S, F), "'%0' cannot be checked here: %1")
-          << Unit.Names[S->Automaton] << Reason;
+      if (Cause && !Unit.Opts.SkipIsRemark)
+        Cause->report(Unit.Context.getDiagnostics(), DiagnosticsEngine::Error,
+                      Reason);
+      else
+        diagnose(Unit.Context.getDiagnostics(),
+                 Unit.Opts.SkipIsRemark ? DiagnosticsEngine::Remark
+                                        : DiagnosticsEngine::Error,
+                 locationOf(*S, F), "'%0' cannot be checked here: %1")
+            << Unit.Names[S->Automaton] << Reason;
       Unit.Failed |= !Unit.Opts.SkipIsRemark;
       Unit.Gaps.push_back({locationOf(*S, F),
                            "this operation is not checked: " + Reason.str(),

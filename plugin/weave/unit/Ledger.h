@@ -11,6 +11,7 @@
 #ifndef TRANSVER_WEAVE_UNIT_LEDGER_H
 #define TRANSVER_WEAVE_UNIT_LEDGER_H
 
+#include "weave/Origins.h"
 #include "weave/unit/UnitWeave.h"
 
 namespace transver {
@@ -31,8 +32,9 @@ public:
   void holds(const Site &S, llvm::StringRef Reason);
   /// Reports that \p Sites cannot be instrumented without changing the
   /// program's behavior, for the given reason. Sites whose outcome is already
-  /// recorded are skipped.
-  void refuse(llvm::ArrayRef<const Site *> Sites, llvm::StringRef Reason);
+  /// recorded are skipped. \p Cause is the part of a user's automaton at fault.
+  void refuse(llvm::ArrayRef<const Site *> Sites, llvm::StringRef Reason,
+              const std::optional<Origin> &Cause = {});
   /// Marks \p S as handled without reporting it, because it has no effect or
   /// another site covers it.
   void settle(const Site &S) { Settled.insert(&S); }

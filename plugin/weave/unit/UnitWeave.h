@@ -38,7 +38,9 @@ namespace transver {
 class AssignedFlags;
 class Blocks;
 class ElementSets;
+class OriginMarks;
 class Shadows;
+struct SourceText;
 struct InferredFacts;
 
 /// The function whose reachability the verifier checks.
@@ -129,6 +131,9 @@ struct UnitWeave {
   std::vector<Gap> Gaps = {};
   /// True if the output shares ghost state with other units (OtherUnits.h).
   bool IsOpen = false;
+  /// The source text of each automaton that the user wrote.
+  llvm::DenseMap<const Automaton *, const SourceText *> TextOf{};
+  OriginMarks *Marks = nullptr; ///< Set only to locate an error (Origins.h).
   Goals AllGoals = {};
   ProgramEnd End = {};
   llvm::DenseMap<const Transition *, UsedCaptures> Captures{};

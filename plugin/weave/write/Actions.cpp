@@ -3,6 +3,7 @@
 
 #include "automaton/CParser.h"
 #include "shared/code/Complement.h"
+#include "weave/Origins.h"
 #include "weave/unit/Instance.h"
 #include "weave/write/Explain.h"
 #include "weave/write/Monitor.h"
@@ -46,7 +47,7 @@ void addConjuncts(const CExpr &E, SmallVectorImpl<const CExpr *> &Into) {
 /// (weave/ghost/Schedule.cpp).
 Code conditionOf(Firing &F, const CExpr &E, const CStmt &Then) {
   if (!chooses(E) || !saves(F, Then))
-    return F.expression(E);
+    return markCondition(F, E.Range, F.expression(E));
   addConjuncts(E, F.SaveConditions);
   const Code Text = F.expression(E), &Due = F.shadowed()->Due;
   F.SaveConditions.clear();
@@ -69,8 +70,8 @@ Code translateStmt(Firing &F, const CStmt &S) {
   switch (S.K) {
   case CStmt::Kind::Expression: {
     if (!isSave(F, *S.Expr))
-      return c::sequence(
-          {F.effect(*S.Expr), emitAssignedEvent(F, assignedBy(*S.Expr, F.G))});
+      return c::sequence({markEffect(F, S.Range, F.effect(*S.Expr)),
+                          emitAssignedEvent(F, assignedBy(*S.Expr, F.G))});
     const Code Save = c::sequence({F.effect(*S.Expr), emitSavedEvent(F)});
     return Save.empty() ? c::block({}) : Save;
   }
@@ -152,7 +153,7 @@ Code translateAssertOrAssume(Firing &F, const Action &Act, const CExpr &E) {
     if (Code Access = emitMonitoredAccess(F, Act, Conjuncts); !Access.empty())
       return Access;
   }
-  Code Condition = F.expression(E);
+  Code Condition = markCondition(F, E.Range, F.expression(E));
   if (Act.K == Action::Kind::Assert) {
     // A check of `!x` is printed as `if (x)`.
     if (F.Unit.Opts.IsReadable && !Condition.is(c::Kind::Hole))

@@ -201,9 +201,14 @@ std::optional<Code> substitute(Firing &F, const CExpr &E) {
   case CExpr::Kind::Capture:
     return captureText(F, E.Number);
   case CExpr::Kind::Name:
-    return variableText(F, E.Text);
-  case CExpr::Kind::Call:
-    return blockText(F, E);
+  case CExpr::Kind::Call: {
+    const bool HadProblem = !F.Problem.empty();
+    const Code Text =
+        E.K == CExpr::Kind::Name ? variableText(F, E.Text) : blockText(F, E);
+    if (!HadProblem && !F.Problem.empty() && !F.Culprit)
+      F.Culprit = &E;
+    return Text;
+  }
   default:
     return {};
   }

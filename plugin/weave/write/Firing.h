@@ -52,6 +52,8 @@ struct Firing {
   Code Goal = {};
   /// The first reason why the code cannot be generated; empty on success.
   std::string Problem = {};
+  /// The name or building block in the automaton that has caused Problem.
+  const CExpr *Culprit = nullptr;
   /// The conjuncts of the condition that is being translated, if that condition
   /// decides whether the program state is saved (SAVE). Empty otherwise.
   llvm::SmallVector<const CExpr *, 4> SaveConditions = {};

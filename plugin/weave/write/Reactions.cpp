@@ -3,6 +3,7 @@
 
 #include "weave/write/Reactions.h"
 #include "automaton/print/Print.h"
+#include "weave/Origins.h"
 #include "weave/write/Monitor.h"
 
 using namespace clang;
@@ -75,7 +76,8 @@ Codes translateConditions(Firing &F, const Reaction &R) {
     }
     const bool IsAlone = Parts.empty() && Alt.Tests.size() == 1;
     for (const auto &[Test, Outcome] : Alt.Tests) {
-      const Code One = F.expression(*Test->Expr);
+      const Code One =
+          markCondition(F, Test->Expr->Range, F.expression(*Test->Expr));
       Parts.push_back(!Outcome  ? c::negated(One)
                       : IsAlone ? One
                                 : c::parens(One));

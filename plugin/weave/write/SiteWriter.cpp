@@ -3,6 +3,7 @@
 
 #include "weave/write/SiteWriter.h"
 #include "support/ModelCode.h"
+#include "weave/Origins.h"
 #include "weave/unit/Instance.h"
 #include "weave/unit/SiteText.h"
 #include "weave/write/Explain.h"
@@ -135,7 +136,8 @@ Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall,
       Certain && Certain->T->Actions.empty() && (IsCall || !Unit.Opts.Explain);
   const Code Tree = IsOnlyGoal ? F.Goal : writeByShape(F, IsCall);
   if (!F.Problem.empty())
-    Outcomes.refuse(&S, F.Problem);
+    Outcomes.refuse(&S, F.Problem,
+                    F.Culprit ? originOf(F, F.Culprit->Range) : std::nullopt);
   else if (!Tree.acts())
     // No code is needed: the site only changes the automaton's state, which is
     // known statically and has no variable.
@@ -252,6 +254,7 @@ Code SiteWriter::writeCall(Firing &F) {
       F.Returned ? Inside.pass(F.operand(F.Returned), F.Returned->getType())
                  : Code();
   Code Body = reactions(Inside);
+  F.Culprit = Inside.Culprit;
   if (!Inside.Problem.empty())
     return F.problem(Inside.Problem);
   if (!Body.acts())

@@ -47,8 +47,9 @@ bool capturesFloat(const Site &S, const Alternative &Alt) {
 
 const Alternative *templateOf(const Site &S, const UnitWeave &Unit) {
   const Automaton &A = *Unit.Automata[S.Automaton];
-  if (Unit.Opts.Explain || A.States.size() != 1 || !A.ElementSets.empty() ||
-      S.Inst || (Unit.isMonitor() && !A.BlockSets.empty()))
+  if (Unit.Opts.Explain || Unit.Marks || A.States.size() != 1 ||
+      !A.ElementSets.empty() || S.Inst ||
+      (Unit.isMonitor() && !A.BlockSets.empty()))
     return nullptr;
   const Alternative *Alt = certainAlternative(S);
   // How a comparison is negated depends on whether an operand can be a NaN.

@@ -210,8 +210,8 @@ CompilerResult FuzzBuild::compileUnit(const Compilation &Source, bool IsChanged,
     return runCompiler(withInput(Source, {"-c"}), Output, Caching::Yes);
   if (!Automata.empty() && !isCXXFile(Source.Files[0])) {
     Options = Automata;
-    Options.insert(Options.end(),
-                   {"emit=object", "program=parts", "skip=remark"});
+    Options.insert(Options.end(), {"emit=object", "program=parts",
+                                   "skip=remark", "verify=auto"});
     (void)addProjectOptions(Source, Options);
   }
   append_range(Flags, instrumentationFlags());
@@ -515,6 +515,12 @@ Error FuzzBuild::buildFuzzer() {
     compileUnits();
   if (isOver(Deadline))
     return errorOf({});
+  // A mistake in an automaton is no reason to omit a unit.
+  for (const CompilerResult &Unit : Compiled)
+    if (StringRef(Unit.Diagnostics).contains("error: transver: automaton '")) {
+      errs() << Unit.Diagnostics;
+      return buildError("an automaton does not fit the program");
+    }
   addHelpers();
   separateEntryPoints();
   if (Error E = compileHarness())

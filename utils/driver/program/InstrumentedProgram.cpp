@@ -73,6 +73,13 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   PluginArgs.push_back("report=" + Report);
   if (MallocMayFail)
     PluginArgs.push_back("allocations=may-fail");
+  // An engine would show a type error in generated code, not in the automaton.
+  const auto Has = [&](StringRef Key) {
+    return any_of(PluginArgs,
+                  [&](StringRef Arg) { return Arg.consume_front(Key); });
+  };
+  if (Has("automaton=") && !Has("verify="))
+    PluginArgs.push_back("verify=yes");
   const Clock::time_point Start = Clock::now();
   if (int Status = Source.runPlugin(PluginArgs))
     return Status == 128 ? 128 : IsError;
