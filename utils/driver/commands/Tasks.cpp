@@ -15,6 +15,7 @@
 #include "driver/support/Paths.h"
 #include "driver/support/Process.h"
 #include "driver/support/StringUtils.h"
+#include "shared/OwnFiles.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -132,6 +133,13 @@ bool isNewer(StringRef A, StringRef B) {
 }
 
 bool writeText(const std::string &Path, StringRef Text, std::string &Reason) {
+  // The user may have the same property file already.
+  if (std::string Objection = objectionToWriting(Path); !Objection.empty()) {
+    if (readTrustedFile(Path) == Text)
+      return true;
+    Reason = Objection;
+    return false;
+  }
   std::error_code Error = writeWholeFile(Path, Text);
   if (Error)
     Reason = "cannot write '" + Path + "': " + Error.message();
