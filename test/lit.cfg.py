@@ -4,7 +4,8 @@
 #   %clang        the clang that the plugin was built for
 #   %plugin       the flag that loads the plugin
 #   %plugin-text, %transform, %reduce
-#                 write the preprocessed form, in which a test's own CHECK comments cannot match
+#                 write the preprocessed form, in which a test's own CHECK comments cannot match, and leave
+#                 reach_error to the test's oracle
 #   %arg          the flags that precede one plugin option:  %arg no-overflow %arg output=-
 #   %plugin-cfa   the plugin, dumping the CFA
 #   %transver     the driver;  %transver-cc  the compiler wrapper
@@ -76,10 +77,10 @@ config.environment["TRANSVER_TEST_LIMITS"] = limits  # For scripts that run `tra
 # Longer names first: each is replaced wherever it occurs.
 config.substitutions += [
     ("%plugin-cfa", f"{plugin} {arg} dump-cfa"),
-    ("%plugin-text", f"{plugin} {arg} form=preprocessed"),
+    ("%plugin-text", f"{plugin} {arg} form=preprocessed {arg} standalone=no"),
     ("%plugin", plugin),
-    ("%transform", f"{config.transver} transform --form preprocessed"),
-    ("%reduce", f"{config.transver} reduce --form preprocessed"),
+    ("%transform", f"{config.transver} transform --form preprocessed --standalone no"),
+    ("%reduce", f"{config.transver} reduce --form preprocessed --standalone no"),
     ("%arg", arg),
     ("%clang", config.clang),
     ("%check", f"{config.transver} check {limits} --cross-check=no"),

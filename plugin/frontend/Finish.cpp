@@ -12,6 +12,7 @@
 #include "passes/Lower.h"
 #include "support/Compat.h"
 #include "support/ast/HostedScope.h"
+#include "support/source/CBMCDialect.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include <set>
@@ -130,9 +131,14 @@ bool Job::verify(FirstError &Found) {
       (Opts.FallsBack || (Opts.Verify == VerifyMode::Yes && !IsParsedAnyway));
   if (!IsC || !(MustCheck || needsFacts()))
     return true;
+  std::unique_ptr<TokenBuffer> Parsed;
   parseText(
       CI, New.Text, unitName(Input),
-      [&](CompilerInstance &) {
+      [&](CompilerInstance &Nested) {
+        if (Tokens->UsesCBMCDialect) {
+          Parsed = TokenBuffer::attach(Nested.getPreprocessor());
+          acceptCBMCDialect(Nested, *Parsed);
+        }
         return std::make_unique<FactsConsumer>(needsFacts() ? &OutputFacts
                                                             : nullptr);
       },
@@ -171,6 +177,7 @@ bool Job::reportOutputError(const FirstError &Found) {
 bool Job::fallBack() {
   Options Plain;
   Plain.Prof = Profile::Native;
+  Plain.IsStandalone = false;
   Plain.LineMarkers = Opts.LineMarkers;
   Plain.Undefinitions = Opts.Undefinitions;
   // Reset the options, so that there is no report and no second stage.
@@ -180,6 +187,7 @@ bool Job::fallBack() {
   New = {};
   Print = {};
   AddsLines = false;
+  CompanionPath.clear();
   Edits = std::make_unique<EditSet>();
   return addPrologue() && printEdits();
 }
@@ -192,19 +200,10 @@ bool Job::restoreSource() {
     return true;
   const bool IsStream =
       Opts.Output == "-" || compat::startsWith(Opts.Output, "/dev/");
-  llvm::SetVector<std::string, std::vector<std::string>, std::set<std::string>>
-      Names;
-  bool ChecksAtExit = false;
-  for (const WovenAutomaton &Each : Automata->all()) {
-    Names.insert(Each.Name);
-    for (const State &S : Each.A->States)
-      for (const Transition &T : S.Transitions)
-        ChecksAtExit |= mentions(*T.When, Trigger::Kind::Exit);
-  }
   llvm::Expected<std::string> Text = makeReadable(
       CI, std::move(Tokens), Source, New.Text, std::move(*New.Offsets),
-      {IsStream ? "<stdout>" : StringRef(Opts.Output), llvm::join(Names, ", "),
-       !Opts.Condition.empty(), Opts.Prof, ChecksAtExit});
+      {IsStream ? "<stdout>" : StringRef(Opts.Output), Opts.Question.Properties,
+       !Opts.Condition.empty()});
   if (Text) {
     New.Text = std::move(*Text);
     return true;
@@ -265,6 +264,7 @@ bool Job::write() {
     New.Report = joinReports(Opts.Woven.Report, New.Report);
   OutputFiles Files;
   for (auto [Path, Text] : {std::make_pair(&Opts.Output, &New.Text),
+                            std::make_pair(&CompanionPath, &Companion),
                             std::make_pair(&Opts.Report, &New.Report)}) {
     if (Path->empty())
       continue;

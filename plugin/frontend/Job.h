@@ -14,6 +14,7 @@
 
 #include "frontend/LoadAutomata.h"
 #include "frontend/Units.h"
+#include "output/FirstComment.h"
 #include "output/readable/SourceRecord.h"
 #include "shared/Reported.h"
 #include "support/source/Printer.h"
@@ -57,6 +58,10 @@ public:
   bool bindNames();
   bool linkModels();
   bool rejectUnsupported();
+  // Standalone.cpp
+  bool addCompanion();
+  bool planTask();
+  bool completeTask();
   // Modules.cpp and Dump.cpp
   bool runShapeModule();
   bool runHarnessModule();
@@ -84,6 +89,9 @@ public:
   /// Returns true if this job completes a report.
   bool needsFacts() const { return !New.Report.empty() && !Automata->Then; }
 
+  /// Returns true if this job writes a standalone output.
+  bool completesTask() const { return Opts.IsStandalone && !Automata->Then; }
+
   clang::CompilerInstance &CI;
   Options Opts;
   ModelOptions Models;
@@ -108,6 +116,10 @@ private:
   std::unique_ptr<EditSet> Edits = std::make_unique<EditSet>();
   PrintOptions Print;
   bool AddsLines = false;
+  /// What only CBMC reads (passes/link/Companion.h), and its file if it has one.
+  std::string Companion, CompanionPath;
+  std::string Boilerplate; ///< Set by planTask().
+  EntryPoint Start;
   std::optional<reported::ProgramFacts> OutputFacts; ///< Set by verify().
 };
 

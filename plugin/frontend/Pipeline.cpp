@@ -4,6 +4,7 @@
 #include "frontend/Job.h"
 #include "support/Compat.h"
 #include "support/ast/HostedScope.h"
+#include "support/source/CBMCDialect.h"
 #include "clang/Frontend/MultiplexConsumer.h"
 #include "clang/Lex/Preprocessor.h"
 #include "clang/Lex/PreprocessorOptions.h"
@@ -71,6 +72,7 @@ constexpr Stage Stages[] = {
   STAGE(Parsed, bindNames,         Any,      true)
   STAGE(Parsed, linkModels,        Any,      usesModels(J))
   STAGE(Parsed, rejectUnsupported, Any,      !J.Tokens->Unsupported.empty())
+  STAGE(Parsed, addCompanion,      Program,  J.completesTask() && J.Opts.mayUseMacros())
   STAGE(Edit,   runShapeModule,    Shapes,   true)
   STAGE(Edit,   runHarnessModule,  Harness,  true)
   STAGE(Edit,   runHarnessModule,  Dump,     J.Opts.DumpCfa == DumpKind::Functions)
@@ -82,7 +84,9 @@ constexpr Stage Stages[] = {
   STAGE(Edit,   applyCondition,    Exact,    !J.Opts.Condition.empty())
   STAGE(Edit,   printEdits,        Exact,    true)
   STAGE(Edit,   lowerAndVerify,    Program,  true)
+  STAGE(Edit,   planTask,          Program,  J.completesTask())
   STAGE(Edit,   restoreSource,     Program,  J.Opts.IsReadable)
+  STAGE(Edit,   completeTask,      Program,  J.completesTask())
   STAGE(Edit,   addFacts,          Program,  J.needsFacts())
   STAGE(Output, runSecondStage,    Any,      J.Automata->Then.has_value())
   STAGE(Output, write,             Any,      true)
@@ -106,6 +110,9 @@ public:
     Preprocessor &PP = J->CI.getPreprocessor();
     J->Tokens = TokenBuffer::attach(PP);
     PP.addPPCallbacks(createUnprintableDetector(*J->Tokens));
+    // The analyses would misread an implication.
+    if (J->Opts.IsStandalone && !J->Opts.UsesValueAnalysis)
+      acceptCBMCDialect(J->CI, *J->Tokens);
     PP.addCommentHandler(&Comments);
     if (J->Opts.IsReadable)
       J->Source.attach(PP);

@@ -49,19 +49,11 @@ public:
     raiseStackLimit();
     IsIdle = llvm::all_of(
         Args, [](StringRef Arg) { return Arg.split('=').first == "warnings"; });
-    std::vector<std::string> Others = Args;
-    if (!takeModelOptions(Others, CI.getDiagnostics(), ModelOpts) ||
-        !parseOptions(Others, CI.getDiagnostics(), Opts))
+    if (!parseArguments(Args, CI.getDiagnostics(), Opts, ModelOpts))
       return false;
-    if (!ModelOpts.Directory.empty())
-      Opts.Others = OtherUnits::None;
-    if (ModelOpts.Directory.empty() ||
-        (Opts.Emit == EmitKind::Text && !Opts.IsPart))
-      return true;
-    error(
-        CI.getDiagnostics(),
-        "'model-dir' cannot be combined with 'emit=object' or 'program=parts'");
-    return false;
+    if (Opts.PrintsHelp)
+      printPluginHelp();
+    return !Opts.PrintsHelp;
   }
 
   std::unique_ptr<ASTConsumer> CreateASTConsumer(CompilerInstance &CI,

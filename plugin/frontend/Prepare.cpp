@@ -51,6 +51,7 @@ bool Job::reduceFirst() {
   if (First.Prof != Profile::Native)
     First.Prof = Profile::SvComp;
   First.Avoids = 0;
+  First.IsStandalone = First.NamesViolations = false;
   First.LineMarkers = true;
   Opts.Condition.clear();
   Replacement = compileTransformed(

@@ -4,15 +4,40 @@
 #include "frontend/SecondStage.h"
 #include "frontend/Units.h"
 #include "shared/Reported.h"
+#include "weave/UnitReport.h"
+#include "weave/discharge/AutomatonQueries.h"
 
 using namespace llvm;
 
 namespace transver {
 
+/// Sets Opts.Question, before the automata are divided among the stages.
+static void describeQuestion(const LoadedAutomata &Automata, Options &Opts) {
+  auto &Q = Opts.Question;
+  std::vector<std::string> Names;
+  for (const WovenAutomaton &W : Automata.all()) {
+    if (!is_contained(Names, W.Name))
+      Names.push_back(W.Name);
+    Q.IsLiveness |= hasPendingStates(*W.A);
+    Q.RecordsStates |= Q.IsLiveness || !W.A->Shadows.empty();
+    Q.ChecksAccesses |= matchesAccesses(*W.A);
+    Q.ChecksExit |= reactsAtEnd(*W.A);
+  }
+  Q.Properties = join(Names, ", ");
+  Q.IsResidual = !Opts.Condition.empty();
+  Q.OverApproximates = Opts.Slice != SliceKind::None ||
+                       Opts.LoopAbstraction != LoopAbstractionKind::None;
+  // The passes that follow the weave know a violation only as `reach_error()`.
+  Opts.NamesViolations = Opts.mayUseMacros() && !Opts.Explain &&
+                         !Q.IsLiveness && !Q.OverApproximates &&
+                         !needsLowering(Opts.Prof, Opts.Avoids);
+}
+
 bool planStages(Options &Opts, LoadedAutomata &Automata,
                 clang::DiagnosticsEngine &Diags) {
   if (Opts.isDump())
     return true;
+  describeQuestion(Automata, Opts);
   const auto ChecksTermination =
       [](const std::unique_ptr<LoadedAutomata::Entry> &E) {
         return any_of(E->Parsed.Automata, [](const Automaton &A) {

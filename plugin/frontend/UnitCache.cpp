@@ -32,11 +32,11 @@ template <typename Archive> void mapFields(Archive &Map, UnitText::Member &Of) {
 
 template <typename Archive>
 void mapFields(Archive &Map, UnitText::Declaration &Of) {
-  auto &[IsMergeable, IsUnusedPrototype, Layout, Entities, Declared, Defined,
-         Named, Used, Introduced, IsDropped, IsRoot, File, FirstLine,
+  auto &[IsMergeable, IsUnusedPrototype, Layout, Type, Entities, Declared,
+         Defined, Named, Used, Introduced, IsDropped, IsRoot, File, FirstLine,
          LastLine] = Of;
-  Map.all(IsMergeable, IsUnusedPrototype, Layout, Entities, Declared, Defined,
-          Named, Used, Introduced, IsDropped, IsRoot, File, FirstLine,
+  Map.all(IsMergeable, IsUnusedPrototype, Layout, Type, Entities, Declared,
+          Defined, Named, Used, Introduced, IsDropped, IsRoot, File, FirstLine,
           LastLine);
 }
 

@@ -45,10 +45,6 @@ namespace transver {
 
 namespace {
 
-/// The macro that is defined while compiling the library models if the program
-/// will be executed and linked with the real C library.
-constexpr char NativeModelsMacro[] = "__MODEL_RUNS";
-
 /// A diagnostic consumer that forwards the transformation's diagnostics and
 /// records the first compile error. The program has already compiled without
 /// the library models, so such an error is caused by the code linked to it.
@@ -266,48 +262,6 @@ std::string generateHarness(const ModelOptions &Given,
 
 } // namespace
 
-bool takeModelOptions(std::vector<std::string> &Args, DiagnosticsEngine &Diags,
-                      ModelOptions &ModelOpts) {
-  std::vector<std::string> Others;
-  for (const std::string &Arg : Args) {
-    auto [Key, Value] = StringRef(Arg).split('=');
-    if (Key == "model-dir")
-      ModelOpts.Directory = Value.str();
-    else if (Key == "model-file")
-      ModelOpts.Models.push_back(Value.str());
-    else if (Key == "entry")
-      ModelOpts.Main.Function = Value.str();
-    else if (Arg == "precondition=any")
-      ModelOpts.Main.HasPreconditionSwitches = true;
-    else if (Key == "precondition")
-      ModelOpts.Main.Preconditions.push_back(Value.str());
-    else if (Arg == "entry-returns")
-      ModelOpts.ChecksReturn = true;
-    else if (Arg == "entry-called")
-      ModelOpts.Main.OmitsCall = ModelOpts.ChecksReturn = true;
-    else if (Arg == "allocations=fail")
-      ModelOpts.MayFail = true;
-    else if (Arg == "allocations=all-fail")
-      ModelOpts.AllMayFail = true;
-    else if (Arg == "library=real")
-      ModelOpts.HasLibrary = true;
-    else if (Arg == "library=computes")
-      ModelOpts.Macros.push_back(NativeModelsMacro);
-    else if (Key == "input-size")
-      ModelOpts.Macros.push_back("__MODEL_INPUT_SIZE=" + Value.str() + "L");
-    else
-      Others.push_back(Arg);
-  }
-  Args = std::move(Others);
-  if (!ModelOpts.Directory.empty() ||
-      (ModelOpts.Models.empty() && ModelOpts.Main.Function.empty()))
-    return true;
-  error(Diags, Twine("'") +
-                   (ModelOpts.Models.empty() ? "entry" : "model-file") +
-                   "' needs 'model-dir'");
-  return false;
-}
-
 /// Returns true if a function other than main is checked.
 static bool hasHarness(const ModelOptions &Given) {
   return !Given.Main.Function.empty() && Given.Main.Function != "main";
@@ -373,11 +327,10 @@ static std::unique_ptr<UnitText> readModel(CompilerInstance &CI,
   return Unit;
 }
 
-/// Like readModel(), but shares the library's own models with other runs.
-static std::unique_ptr<UnitText> loadModel(CompilerInstance &CI,
-                                           const std::string &Directory,
-                                           llvm::ArrayRef<std::string> Macros,
-                                           StringRef Path) {
+std::unique_ptr<UnitText> loadModel(CompilerInstance &CI,
+                                    const std::string &Directory,
+                                    llvm::ArrayRef<std::string> Macros,
+                                    StringRef Path) {
   const auto Parse = [&] { return readModel(CI, Directory, Macros, Path); };
   if (!compat::startsWith(Path, Directory + "/"))
     return Parse();
@@ -666,7 +619,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       Main && !HasEntry && !Given.HasLibrary && !IsForShapes &&
       readsArguments(*Main)) {
     Program.RenamedMain = RenamedMain;
-    Always.After += emitMainWithArguments(*Main);
+    Always.After += emitMainWithArguments(*Main, "main", RenamedMain);
     Needed.push_back("__model_arguments");
     if (readsEnvironment(*Main))
       Needed.push_back("__model_variables");

@@ -11,7 +11,7 @@
 #define TRANSVER_FRONTEND_UNITS_H
 
 #include "frontend/LoadAutomata.h"
-#include "passes/entry/Entry.h"
+#include "frontend/ModelOptions.h"
 #include "passes/link/UnitText.h"
 #include "clang/AST/ASTConsumer.h"
 #include "clang/Frontend/CompilerInstance.h"
@@ -51,34 +51,12 @@ compileLinkedUnits(clang::CompilerInstance &CI,
 bool readBase(clang::CompilerInstance &CI,
               const clang::FrontendInputFile &Input, Covered &Runs);
 
-/// The plugin's options for library models and function harnesses.
-///
-///   model-dir=DIR      the models of functions that the program lacks
-///   model-file=FILE    user-written models, which take precedence
-///   library=real       model only functions that no real library defines
-///   library=computes   the program will be executed: functions that depend
-///                      only on their arguments come from the real library
-///   entry=f            check one function (passes/entry/Entry.h)
-///   precondition=COND  assume that the callers of f ensure COND
-///   entry-returns      check that f returns; skip the checks at program exit
-///   entry-called       check only that the preconditions are satisfiable
-struct ModelOptions {
-  std::string Directory; ///< empty if no models are used
-  bool HasLibrary = false;
-  /// True if an allocation may fail when the program tests its result.
-  bool MayFail = false;
-  bool AllMayFail = false; ///< every allocation may fail
-  /// The macros to define when compiling the library models.
-  std::vector<std::string> Macros;
-  std::vector<std::string> Models;
-  Entry Main;
-  bool ChecksReturn = false;
-};
-
-/// Removes the options for library models and harnesses from \p Args and stores
-/// their values in \p ModelOpts. Returns false after reporting an error.
-bool takeModelOptions(std::vector<std::string> &Args,
-                      clang::DiagnosticsEngine &Diags, ModelOptions &ModelOpts);
+/// Parses the file \p Path of the models in \p Directory, or takes it from another
+/// run (UnitCache.h). Returns null if it does not compile.
+std::unique_ptr<UnitText> loadModel(clang::CompilerInstance &CI,
+                                    const std::string &Directory,
+                                    llvm::ArrayRef<std::string> Macros,
+                                    llvm::StringRef Path);
 
 /// Links the program that CI has parsed with the models it needs, and
 /// transforms the result. Returns false if no models were linked; the caller

@@ -6,6 +6,7 @@
 #include "output/GCCCompat.h"
 #include "output/optimize/MonitorPasses.h"
 #include "shared/code/Code.h"
+#include "shared/code/Unroll.h"
 #include "support/Compat.h"
 #include "support/options/Options.h"
 #include "clang/Basic/TargetInfo.h"
@@ -340,6 +341,8 @@ bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
   Preprocessing.Includes.clear();
   Preprocessing.MacroIncludes.clear();
   Preprocessing.ImplicitPCHInclude.clear();
+  for (const auto &[Macro, Body] : c::unrollingMacros(Text))
+    Preprocessing.addMacroDef(Macro + "=" + Body);
   Invocation->getFrontendOpts().Inputs.emplace_back(Name,
                                                     InputKind(Language::C));
   // Warnings about the original have been shown.

@@ -10,6 +10,7 @@
 #include "support/Compat.h"
 #include "support/ast/HostedScope.h"
 #include "support/ast/Temporaries.h"
+#include "support/source/CBMCDialect.h"
 #include "support/source/LineMarkers.h"
 #include "support/source/Printer.h"
 #include "clang/AST/ASTConsumer.h"
@@ -97,7 +98,10 @@ public:
   PassConsumer(CompilerInstance &CI, const Options &Opts, PrintOptions Print,
                std::string &Text, LoweringState &State)
       : CI(CI), Opts(Opts), Print(std::move(Print)), Text(Text), State(State),
-        Tokens(TokenBuffer::attach(CI.getPreprocessor())) {}
+        Tokens(TokenBuffer::attach(CI.getPreprocessor())) {
+    if (Opts.IsStandalone)
+      acceptCBMCDialect(CI, *Tokens);
+  }
 
   void HandleTranslationUnit(ASTContext &Context) override {
     DiagnosticsEngine &Diags = CI.getDiagnostics();

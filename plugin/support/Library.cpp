@@ -31,9 +31,12 @@ std::vector<std::string> &cachedProgramEnds() {
   return Names;
 }
 
-/// Returns the name under which the table lists \p Name. Removes the
-/// decorations that headers and the compiler add (`__builtin___memcpy_chk`,
-/// `__isoc99_scanf`) and those of the library models (`__model_real_strtod`).
+llvm::ArrayRef<Trait> traitsOf(StringRef Name) {
+  return table().getTraits(withoutBuiltin(Name));
+}
+
+} // namespace
+
 StringRef withoutBuiltin(StringRef Name) {
   if (compat::startsWith(Name, "__builtin_") && table().getEffect(Name))
     return Name;
@@ -53,12 +56,6 @@ StringRef withoutBuiltin(StringRef Name) {
     return Stem;
   return Name;
 }
-
-llvm::ArrayRef<Trait> traitsOf(StringRef Name) {
-  return table().getTraits(withoutBuiltin(Name));
-}
-
-} // namespace
 
 LibraryError addLibrary(StringRef Text) {
   cachedProgramEnds().clear();

@@ -24,6 +24,11 @@
 
 namespace transver {
 
+/// Returns the name under which the table lists \p Name. Removes the
+/// decorations that headers and the compiler add (`__builtin___memcpy_chk`,
+/// `__isoc99_scanf`) and those of the library models (`__model_real_strtod`).
+llvm::StringRef withoutBuiltin(llvm::StringRef Name);
+
 /// A syntax error in a library file.
 struct LibraryError {
   unsigned Begin = 0, End = 0; ///< Byte offsets in the file.

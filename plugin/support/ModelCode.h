@@ -26,6 +26,10 @@ constexpr char StubSuffix[] = "()", DeclaredStubSuffix[] = "(*)";
 /// The new name of the program's main when a generated main calls it.
 constexpr char RenamedMain[] = "main_of_program";
 
+/// Followed by the name of a function, the checks that a generated entry point
+/// makes after calling it, as at the end of a program.
+constexpr char AfterLastCall[] = "__transver_after_";
+
 /// The name prefix of generated identity functions at which signals may be
 /// delivered (passes/link/Signals.h).
 constexpr char SignalPointPrefix[] = "__model_then_";

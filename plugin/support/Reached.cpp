@@ -43,9 +43,8 @@ Decls namedIn(const Decl &D) {
   return std::move(Finder.Found);
 }
 
-Decls reachedFrom(const FunctionDecl &F) {
-  Decls All;
-  All.insert(&F);
+Decls reachedFrom(ArrayRef<const FunctionDecl *> Functions) {
+  Decls All(Functions.begin(), Functions.end());
   for (unsigned I = 0; I < All.size(); ++I) {
     const Decls Next = namedIn(*All[I]);
     All.insert(Next.begin(), Next.end());

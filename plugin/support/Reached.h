@@ -17,7 +17,10 @@ Decls namedIn(const clang::Decl &D);
 
 /// Returns F and the transitive closure of namedIn(), which contains all code
 /// that a call of F can execute.
-Decls reachedFrom(const clang::FunctionDecl &F);
+Decls reachedFrom(llvm::ArrayRef<const clang::FunctionDecl *> Functions);
+inline Decls reachedFrom(const clang::FunctionDecl &F) {
+  return reachedFrom(&F);
+}
 
 } // namespace transver
 

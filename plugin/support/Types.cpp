@@ -206,6 +206,28 @@ bool containsVolatile(QualType T, const ASTContext &Context) {
   return false;
 }
 
+bool containsArray(QualType T) {
+  const RecordDecl *R = T->getAsRecordDecl();
+  return T->isArrayType() ||
+         (R && llvm::any_of(R->fields(), [](const FieldDecl *F) {
+            return containsArray(F->getType());
+          }));
+}
+
+uint64_t countScalars(QualType T, const ASTContext &Context) {
+  if (const auto *Array = Context.getAsConstantArrayType(T))
+    return llvm::SaturatingMultiply(
+        Array->getSize().getLimitedValue(),
+        countScalars(Array->getElementType(), Context));
+  const RecordDecl *R = T->getAsRecordDecl();
+  if (!R)
+    return 1;
+  uint64_t Count = 0;
+  for (const FieldDecl *F : R->fields())
+    Count = llvm::SaturatingAdd(Count, countScalars(F->getType(), Context));
+  return Count;
+}
+
 bool holdsPointer(QualType T, const ASTContext &Context) {
   T = bare(Context.getBaseElementType(T), Context);
   const RecordDecl *Record = T->getAsRecordDecl();

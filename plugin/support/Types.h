@@ -67,6 +67,12 @@ const clang::FunctionDecl *functionNamed(llvm::StringRef Name,
 /// Returns true if T or any part of it is volatile or atomic.
 bool containsVolatile(clang::QualType T, const clang::ASTContext &Context);
 
+/// Returns true if T or any part of it is an array.
+bool containsArray(clang::QualType T);
+
+/// Returns the number of scalars in an object of type T, with all members of a union.
+uint64_t countScalars(clang::QualType T, const clang::ASTContext &Context);
+
 /// Returns true if an object of type T may contain a pointer.
 bool holdsPointer(clang::QualType T, const clang::ASTContext &Context);
 

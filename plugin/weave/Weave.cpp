@@ -17,6 +17,7 @@
 #include "support/ModelCode.h"
 #include "weave/ModelBounds.h"
 #include "weave/OpenUnit.h"
+#include "weave/ReservedNames.h"
 #include "weave/UnitReport.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/InferredFacts.h"
@@ -24,6 +25,7 @@
 #include "weave/discharge/SiteKinds.h"
 #include "weave/discharge/Suppressions.h"
 #include "weave/discharge/Unobserved.h"
+#include "weave/ghost/Contracts.h"
 #include "weave/ghost/GhostState.h"
 #include "weave/place/FunctionWeave.h"
 #include "weave/runtime/NativeRuntime.h"
@@ -102,10 +104,10 @@ void createObservations(UnitCFAs &CFAs, llvm::ArrayRef<WovenAutomaton> Woven,
 /// Automata take at the end of the program, after all exit handlers have run.
 /// No CFA edge represents that point, so the sites are attached to the entry
 /// edge of \p C, which is `main` if the unit defines it.
-std::vector<Site> sitesAtEnd(const UnitCFAs &CFAs, const CFA &C,
+std::vector<Site> sitesAtEnd(const CFA &C,
                              llvm::ArrayRef<const Automaton *> Automata) {
   std::vector<Site> Sites;
-  for (unsigned A = 0; CFAs.HasExitHandlers && A < Automata.size(); ++A) {
+  for (unsigned A = 0; A < Automata.size(); ++A) {
     Site S;
     S.Automaton = A;
     S.E = &C.Edges[C.Locations[C.Entry].Out.front()];
@@ -130,31 +132,6 @@ void countReturns(const CFA &C, const Code &Depth, std::vector<Site> &Sites) {
     S.Upkeep = [Depth](const auto &) { return c::quote("$0--", Depth); };
     Sites.push_back(std::move(S));
   }
-}
-
-/// Returns declarations of the verifier primitives that the instrumentation
-/// calls. \p KeepsError means that the input has its own declaration of the
-/// error function.
-Codes declarePrimitives(const UnitWeave &Unit, bool KeepsError) {
-  const ASTContext &Context = Unit.Context;
-  Codes Lines;
-  const auto Declare = [&](StringRef Name, QualType Result,
-                           QualType Parameter) {
-    Lines.push_back(prototype(Name, Result, Parameter, Unit.Fresh, Context));
-  };
-  if (KeepsError && Unit.Prims.isUsed(c::UsesError))
-    Declare(ReachError, Context.VoidTy, Context.VoidTy);
-  else if (!Unit.isNative() && Unit.Prims.isUsed(c::UsesError))
-    Lines.push_back(c::statements("extern void $0(void);", ReachError));
-  for (const std::string &Name : Unit.End.Registers)
-    Lines.push_back(c::statements("extern int $0(void (*)(void));", Name));
-  if (Unit.Prims.isUsed(c::UsesAssume))
-    Declare("__VERIFIER_assume", Context.VoidTy, Context.IntTy);
-  if (!Unit.isNative() && Unit.Prims.isUsed(c::UsesChoice))
-    Declare("__VERIFIER_nondet_bool", Context.BoolTy, Context.VoidTy);
-  if (Unit.Prims.isUsed(c::UsesNumber))
-    Declare("__VERIFIER_nondet_ulong", Context.UnsignedLongTy, Context.VoidTy);
-  return Lines;
 }
 
 /// Replaces each automaton in \p Woven whose property is already proved by
@@ -418,7 +395,8 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
   const unsigned Index = CFAs.indexOf(*C.Function);
   if (!Sites.empty())
     WithSites.push_back(Index);
-  if (Sites.empty() && !Unit.Shadow && !Ghost.concerns(Index) &&
+  const bool IsLastCall = llvm::is_contained(Opts.LastCalls, C.Function);
+  if (Sites.empty() && !Unit.Shadow && !Ghost.concerns(Index) && !IsLastCall &&
       !C.Function->isMain())
     return;
   TokenIndex Begin = Unit.Tokens.indexOf(C.Function->getBeginLoc());
@@ -434,8 +412,8 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
   bool IsMain = C.Function->isMain();
   // Attribute end-of-program violations to main if this unit defines it.
   bool HasEnd = IsMain || (Opts.IsPart && !DefinesMain && !Sites.empty());
-  if (HasEnd && !EndIsWoven) {
-    AtEnd = sitesAtEnd(CFAs, C, Unit.Automata);
+  if (IsLastCall || (HasEnd && !EndIsWoven && CFAs.HasExitHandlers)) {
+    AtEnd = sitesAtEnd(C, Unit.Automata);
     for (const Site &S : AtEnd)
       Report.setChecksAtExit(S.Automaton);
     EndIsWoven = true;
@@ -468,34 +446,6 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
                "%0:%1: this suppression matches no check")
           << Rule.File << Rule.Line;
     });
-}
-
-/// Renames what verifiers would misread. Returns true if the input's error function keeps its name.
-bool renameReservedNames(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
-  ASTContext &Context = Unit.Context;
-  const Options &Opts = Unit.Opts;
-  const bool IsNative = Unit.isNative();
-  // System headers that stay includes adapt to each front end themselves.
-  const bool IncludesSystemHeaders =
-      Opts.IsReadable &&
-      llvm::any_of(Unit.Tokens.events(), [&](const LayoutEvent &E) {
-        const SourceManager &SM = Context.getSourceManager();
-        return E.FileKind != SrcMgr::C_User &&
-               SM.getIncludeLoc(SM.getFileID(E.Where)).isValid();
-      });
-  if (!IncludesSystemHeaders &&
-      (!IsNative || (Opts.Emit == EmitKind::Text && !Opts.IsPart)))
-    renameForeignKeywords(Context, Unit.Tokens, Unit.Fresh, Unit.Edits);
-  bool KeepsError = !IsNative && forbidsCallsOf(Unit.Automata, ReachError) &&
-                    isUsableAsErrorFunction(ReachError, Context);
-  // Even a unit that needs nothing else may take its error function from another.
-  const bool HasWeakStubs = Opts.IsPart || Unit.IsOpen ||
-                            (Opts.Others == OtherUnits::Linked && !KeepsError &&
-                             isUsableAsErrorFunction(ReachError, Context));
-  renameOwnErrors(Context, Unit.Tokens, Unit.Fresh, IsNative, HasWeakStubs,
-                  KeepsError ? StringRef(ReachError) : StringRef(), Unit.Edits,
-                  Epilogue, Unit.isForReader());
-  return KeepsError;
 }
 
 /// Adds the declarations and definitions that the instrumentation needs to the
@@ -623,8 +573,16 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
             Report.setGhostState(I);
           }
       },
-      [&](unsigned I) { return Ghost.concerns(I); },
+      [&](unsigned I) {
+        return Ghost.concerns(I) ||
+               llvm::is_contained(Opts.LastCalls, CFAs.Functions[I].Decl);
+      },
       [&](const CFA &C, std::vector<Site> &Sites) { Weaver.weave(C, Sites); });
+  for (const NamedDecl *D : Opts.Unmodeled)
+    Unit.Gaps.push_back(
+        {D->getLocation(),
+         "the verifier gets no model of '" + D->getNameAsString() + "'",
+         "define it for the verifier"});
   reportLimitsOfUnits(Unit, CFAs, Weaver.WithSites);
   reportUnitCaveats(Unit, CFAs);
   if (llvm::any_of(Automata,
@@ -640,6 +598,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     Unit.Failed = true;
   }
   Result.Good = !Unit.Failed;
+  extendAssignsClauses(Unit);
   addDefinitions(Unit, Ghost, KeepsError, Result);
   announceGaps(Unit, Result.Prologue);
   if (NeedsReport)

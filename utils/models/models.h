@@ -88,6 +88,8 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 /* Marks a model that does not set errno if a number is out of range. */
 #ifdef __MODEL_IGNORES_ERRNO
 #define SETS_NO_ERRNO() ((void)0)
+#elif defined __MODEL_IS_COMPANION
+#define SETS_NO_ERRNO() (__VERIFIER_nondet_bool() ? (void)(errno = ERANGE) : (void)0)
 #else
 #define SETS_NO_ERRNO() BEYOND_UNWINDING(1, errno_after_this_conversion)
 #endif

@@ -21,9 +21,10 @@ namespace transver {
 /// Memory that a library function may read, and if IsWrite also write.
 struct LibraryAccess {
   enum class Size {
-    Object,  ///< The object that the pointer points to.
-    Counted, ///< As many bytes as the third argument gives.
-    String,  ///< Up to the null terminator.
+    Object,     ///< The object that the pointer points to.
+    Counted,    ///< As many bytes as the third argument gives.
+    String,     ///< Up to the null terminator.
+    Everything, ///< Any memory. There is no pointer.
     Unknown
   };
   /// The argument, or null for the pointers in a va_list.

@@ -166,8 +166,17 @@ HiddenEffect UnitEffects::hiddenAt(const CallExpr &Call) const {
         !F->getReturnType()->isVoidType() &&
         !isInLibraryModel(Call, Unit.Context))
       return {Kind::Input, F};
+    // CBMC's name for an input. A linker would find a body, which may have state.
+    if (!Opts.IsExecuted && F->getIdentifier() &&
+        compat::startsWith(F->getName(), "nondet_") && !Call.getNumArgs() &&
+        !F->getReturnType()->isVoidType())
+      return {has("__VERIFIER_nondet", External::Stateful) ? Kind::Input
+                                                           : Kind::None,
+              F};
     if (Opts.IsExecuted || Opts.Repeats)
       return {Kind::Stateful, F};
+    if (Opts.MayHaveSummary && Opts.MayHaveSummary(Call))
+      return {Kind::OtherUnit, F};
     return {reportsEndOfFile(Call) ? Kind::Read
             : has(*F, Trait::TestsEndOfFile) && Call.getType()->isIntegerType()
                 ? Kind::EndOfFileTest
@@ -407,6 +416,10 @@ void UnitEffects::addOwnEffect(unsigned I, EdgeId E, Effect &Into) const {
   Into.add(Hidden);
   if (!F.Call || isBarrier(Hidden))
     return;
+  if (Hidden.K == HiddenEffect::Kind::OtherUnit) {
+    Into.ReadsMemory = Into.WritesMemory = true;
+    return;
+  }
   if (Hidden.K == HiddenEffect::Kind::Stateful) {
     if (llvm::any_of(F.Call->arguments(), [](const Expr *Argument) {
           return Argument->getType()->isPointerType();

@@ -41,6 +41,9 @@ struct HiddenEffect {
     Input,    ///< Consumes a value of the verifier's finite input.
     Read,     ///< Consumes input, unless it is at the end of its file.
     EndOfFileTest, ///< Observes whether a read has failed.
+    /// Calls a function that is a barrier unless its own unit says otherwise
+    /// (weave/shadow/WriteSummary.h).
+    OtherUnit,
   };
   Kind K = Kind::None;
   const clang::FunctionDecl *Callee = nullptr; ///< Null if there is none.
@@ -75,6 +78,8 @@ struct EffectOptions {
   bool Unfair = false;
   /// The output is executed. A file may then grow after a read found its end.
   bool IsExecuted = false;
+  /// If set, selects the calls of the kind HiddenEffect::Kind::OtherUnit.
+  bool (*MayHaveSummary)(const clang::CallExpr &) = nullptr;
 };
 
 /// The mod/ref summaries of the functions of a unit, by function index. They
@@ -116,7 +121,8 @@ public:
   }
   /// True if code with the effect \p Its may pass a barrier.
   bool hasBarrier(const Effect &Its) const {
-    return !Its.Hidden.empty() && isBarrier(Its.Hidden[0]);
+    return !Its.Hidden.empty() &&
+           (isBarrier(Its.Hidden[0]) || Its.has(HiddenEffect::Kind::OtherUnit));
   }
   /// True if no state can be known to repeat across an execution of \p H.
   bool isBarrier(HiddenEffect H) const;

@@ -5,7 +5,6 @@
 #include "output/Object.h"
 #include "output/readable/ApplyChanges.h"
 #include "output/readable/Includes.h"
-#include "output/readable/Wrap.h"
 #include "support/Compat.h"
 #include "support/LargePages.h"
 #include "llvm/Support/Path.h"
@@ -77,51 +76,6 @@ static std::string firstDifference(Preprocessor &PP,
   }
 }
 
-/// Adds the first comment, which says what the file is and how to use it.
-static void addIntroduction(const SourceManager &SM,
-                            const ReadableOptions &Options,
-                            const PrintedUnit &Output, SourceChanges &Changes) {
-  using llvm::sys::path::filename;
-  const FileID Main = SM.getMainFileID();
-  const std::string File =
-      Options.Path == "<stdout>" ? "FILE" : filename(Options.Path).str();
-  std::vector<std::string> Lines = {
-      ("/* " + filename(SM.getBufferName(SM.getLocForStartOfFile(Main))) +
-       ", instrumented by TransVer for " + Options.Properties + ".")
-          .str()};
-  if (Options.Prof == Profile::Native) {
-    Lines.push_back("   To run it, compile it in place of the original.");
-  } else if (Options.Prof != Profile::SvComp) {
-    Lines.push_back("   To verify it, use the tool of the profile " +
-                    std::string(getProfileInfo(Options.Prof).Name) + ".");
-  } else {
-    if (Output.mentions("reach_error"))
-      Lines[0] += " A violation calls reach_error.";
-    Lines.push_back("   To verify it, with all other units: cbmc "
-                    "--no-standard-checks --unwind 10 --unwinding-assertions " +
-                    File);
-    Lines.push_back(
-        "   Only 'no body for callee reach_error' is a violation. CBMC lists "
-        "one call per function; --trace shows the failing one.");
-    Lines.push_back("   If an unwinding assertion fails, the bound is too "
-                    "small. Allocations never fail.");
-    if (Options.ChecksAtExit)
-      Lines.push_back("   cbmc --function skips the checks at the end of main. "
-                      "Use transver transform --entry FUNCTION instead.");
-    Lines.push_back("   To run it on generated inputs: transver check "
-                    "--property unreach-call " +
-                    File);
-  }
-  Lines.back() += " */";
-  std::string Text;
-  for (const std::string &Line : Lines)
-    Text += wrapLine(Line, 0, "\n") + "\n";
-  const unsigned At = compat::startsWith(SM.getBufferData(Main), ByteOrderMark)
-                          ? ByteOrderMark.size()
-                          : 0;
-  Changes.ByFile[Main].push_front({SourceChange::Kind::Text, At, At, {}, Text});
-}
-
 llvm::Expected<std::string>
 makeReadable(CompilerInstance &CI, std::unique_ptr<TokenBuffer> Input,
              const SourceRecord &Record, const std::string &Preprocessed,
@@ -133,8 +87,6 @@ makeReadable(CompilerInstance &CI, std::unique_ptr<TokenBuffer> Input,
                                       Output, Options.IsResidual);
   const StringRef Directory = llvm::sys::path::parent_path(Options.Path);
   changeDirectives(CI, Record, Directory.empty() ? "." : Directory, Changes);
-  if (!Options.Properties.empty())
-    addIntroduction(CI.getSourceManager(), Options, Output, Changes);
   Input.reset();
   releaseFreePages();
   std::string Text = applyChanges(

@@ -23,7 +23,6 @@
 #define TRANSVER_OUTPUT_READABLE_READABLE_H
 
 #include "output/readable/SourceRecord.h"
-#include "shared/Profile.h"
 #include "support/source/TokenBuffer.h"
 #include "clang/Frontend/CompilerInstance.h"
 #include "llvm/Support/Error.h"
@@ -36,8 +35,6 @@ struct ReadableOptions {
   /// The names of the woven properties, for comments; may be empty.
   std::string Properties;
   bool IsResidual; ///< The program comes from a reducer.
-  Profile Prof;
-  bool ChecksAtExit; ///< An automaton observes the end of the program.
 };
 
 /// Returns the readable form of \p Preprocessed, which has line markers and was

@@ -25,6 +25,8 @@ constexpr unsigned MaxDepth = 3, MaxObjects = 24, MaxElements = 2;
 /// The maximum number of previously initialized pointer inputs of the same type
 /// that the harness lets a pointer input alias.
 constexpr unsigned MaxShared = 3;
+/// The number of statements after which an entry point takes no further function.
+constexpr size_t MaxEntryPointSize = 30000;
 
 /// Returns the type of \p P after array-to-pointer decay.
 QualType typeOf(const ParmVarDecl &P) {
@@ -85,11 +87,12 @@ public:
     attributeInputsTo("");
   }
 
-  Code text() const {
-    return c::statements("$0$1int main(void) {\n$2$3  return 0;\n}\n",
+  Code text(StringRef Name) const {
+    return c::statements("$0$1int $4(void) {\n$2$3  return 0;\n}\n",
                          modelLineMarker("entry"), Before.text(),
-                         c::paste(Variables), c::paste(Body));
+                         c::paste(Variables), c::paste(Body), Name);
   }
+  size_t size() const { return Body.size(); }
 
   ModelDeclarations Before;
 
@@ -102,18 +105,19 @@ private:
 
 class Main {
 public:
-  Main(const FunctionDecl &F, const Entry &E)
-      : F(F), E(E), Context(F.getASTContext()), Usage(F), Out(F) {
+  Main(const FunctionDecl &F, const Entry &E, const InputUsage &Usage)
+      : E(E), Context(F.getASTContext()), Usage(Usage), Out(F) {
     Inputs.Lengths = Usage.Lengths;
-  }
-
-  Code write() {
     for (const VarDecl *V : Usage.MutableGlobals)
       addVariable(*V);
+  }
+
+  /// Emits arbitrary arguments for \p F, in variables that start with \p Prefix.
+  Codes makeArguments(const FunctionDecl &F, const std::string &Prefix) {
     Codes Given;
     for (unsigned I = 0; I < F.getNumParams(); ++I) {
       const ParmVarDecl &P = *F.getParamDecl(I);
-      const std::string Name = "__entry_" + std::to_string(I + 1);
+      const std::string Name = Prefix + std::to_string(I + 1);
       std::string Text = P.getNameAsString();
       if (Text.empty())
         Text = "argument " + std::to_string(I + 1);
@@ -133,16 +137,59 @@ public:
       }
       Out.variable(declare(Type, Name, Context));
       Out.attributeInputsTo("");
-      initialize(Type, {Name, Text}, isNeverNull(P, I));
+      initialize(Type, {Name, Text}, isNeverNull(F, I));
     }
+    return Given;
+  }
+
+  /// \p Attribute precedes the definitions of those that the unit only declares.
+  void havocGlobals(StringRef Attribute) {
     for (const VarDecl *V : Usage.MutableGlobals) {
       const std::string Name = V->getNameAsString();
       if (!V->hasDefinition() && V->isFileVarDecl() &&
           !V->getType()->isIncompleteType())
-        Out.Before.add(c::statement(declare(V->getType(), Name, Context)));
+        Out.Before.add(c::list(
+            {Attribute, c::statement(declare(V->getType(), Name, Context))},
+            " "));
       Out.attributeInputsTo("");
       initialize(V->getType(), {Name, Name});
     }
+  }
+
+  Code writeChoice(StringRef Name, std::vector<const FunctionDecl *> &Functions,
+                   ArrayRef<const FunctionDecl *> LastCalls, bool EndsAlways) {
+    havocGlobals("__attribute__((weak))");
+    const auto OfGlobals = ByType;
+    const unsigned GlobalObjects = Objects;
+    for (size_t I = 0; I < Functions.size(); ++I) {
+      if (I && Out.size() > MaxEntryPointSize) {
+        Functions.resize(I);
+        break;
+      }
+      const FunctionDecl &F = *Functions[I];
+      ByType = OfGlobals;
+      ObjectLimit =
+          Objects + MaxObjects - std::min(GlobalObjects, MaxObjects / 2);
+      Out.add("if ($0) {",
+              I + 1 < Functions.size() ? Out.Before.choice() : "1");
+      Code Call = c::call(
+          F.getName(), makeArguments(F, "__entry_" + std::to_string(I) + "_"));
+      if (llvm::is_contained(LastCalls, &F))
+        Call = c::quote(!EndsAlways && F.getReturnType()->isPointerType()
+                            ? "if (!$0) $1$2()"
+                            : "$0; $1$2()",
+                        Call, AfterLastCall, F.getName());
+      Out.line(Call);
+      Out.line("return 0; }");
+    }
+    if (Inputs.MayAlias)
+      Out.variable("_Bool __entry_shares = 0");
+    return Out.text(Name);
+  }
+
+  Code write(const FunctionDecl &F) {
+    const Codes Given = makeArguments(F, "__entry_");
+    havocGlobals("");
     if (Usage.MutableStaticLocal)
       Out.markIncomplete(
           "only the initial value of '" +
@@ -154,7 +201,7 @@ public:
       Out.markIncomplete("the harness passes no variadic arguments");
 
     Out.mark("entry");
-    emitPreconditions();
+    emitPreconditions(F);
     QualType Result = F.getReturnType();
     Code Call = c::call(F.getName(), Given);
     if (!Result->isVoidType() && isVisibleAtFileScope(Result)) {
@@ -177,7 +224,7 @@ public:
         Out.line(c::call("free", Block));
     if (!Blocks.empty())
       Out.Before.add("extern void free(void *);");
-    return Out.text();
+    return Out.text("main");
   }
 
 private:
@@ -194,7 +241,8 @@ private:
                : Pointer;
   }
 
-  bool isNeverNull(const ParmVarDecl &P, unsigned I) const {
+  static bool isNeverNull(const FunctionDecl &F, unsigned I) {
+    const ParmVarDecl &P = *F.getParamDecl(I);
     if (P.hasAttr<NonNullAttr>())
       return true;
     for (const auto *All : F.specific_attrs<NonNullAttr>())
@@ -306,7 +354,7 @@ private:
     Out.add("$0 = 0;", S.LValue);
     if (S.Depth < 2)
       Inputs.Pointers.push_back({S, "", To});
-    if (S.Depth >= MaxDepth || Objects >= MaxObjects)
+    if (S.Depth >= MaxDepth || Objects >= ObjectLimit)
       return Out.markIncomplete("the harness only covers the case that '" +
                                 S.Text + "' is null");
     const bool IsCounted = Usage.isIndexed(To) && !To->isFunctionType();
@@ -489,7 +537,7 @@ private:
     }
   }
 
-  void emitPreconditions() {
+  void emitPreconditions(const FunctionDecl &F) {
     if (Inputs.MayAlias)
       Out.variable("_Bool __entry_shares = 0");
     std::vector<Precondition> All = instantiateTemplates(Inputs, Context);
@@ -511,12 +559,11 @@ private:
     }
   }
 
-  const FunctionDecl &F;
   const Entry &E;
   const ASTContext &Context;
-  const InputUsage Usage;
+  const InputUsage &Usage;
   HarnessSource Out;
-  unsigned Objects = 0, Sizes = 0;
+  unsigned Objects = 0, Sizes = 0, ObjectLimit = MaxObjects;
   Codes Blocks;
   Arguments Inputs;
   /// The pointer inputs created so far, by canonical pointee type.
@@ -548,7 +595,24 @@ std::string emitHarness(const FunctionDecl &F, const Entry &E,
               "' is not visible at file scope";
       return "";
     }
-  return Main(F, E).write().str();
+  return Main(F, E, InputUsage(F)).write(F).str();
+}
+
+std::string emitEntryPoint(StringRef Name,
+                           std::vector<const FunctionDecl *> &Functions,
+                           const InputUsage &Usage,
+                           ArrayRef<const FunctionDecl *> LastCalls,
+                           bool EndsAlways) {
+  llvm::erase_if(Functions, [](const FunctionDecl *F) {
+    return llvm::any_of(F->parameters(), [](const ParmVarDecl *P) {
+      return !isVisibleAtFileScope(typeOf(*P));
+    });
+  });
+  return Functions.empty()
+             ? ""
+             : Main(*Functions[0], Entry(), Usage)
+                   .writeChoice(Name, Functions, LastCalls, EndsAlways)
+                   .str();
 }
 
 bool readsArguments(const FunctionDecl &Main) {
@@ -562,7 +626,8 @@ bool readsEnvironment(const FunctionDecl &Main) {
   return Main.getNumParams() > 2 && Main.getParamDecl(2)->isReferenced();
 }
 
-std::string emitMainWithArguments(const FunctionDecl &Main) {
+std::string emitMainWithArguments(const FunctionDecl &Main, StringRef Name,
+                                  StringRef Callee) {
   const Code Values[] = {"count", "__model_words",
                          readsEnvironment(Main) ? "__model_variables()" : "0"};
   Codes Given;
@@ -574,13 +639,14 @@ std::string emitMainWithArguments(const FunctionDecl &Main) {
   return c::statements(
              "$0extern int __model_arguments(void);\n"
              "extern char *__model_words[];\n"
-             "$1int main(void) { int count = __model_arguments(); $2 }\n",
+             "$1int $3(void) { int count = __model_arguments(); $2 }\n",
              modelLineMarker("main.c"),
              readsEnvironment(Main) ? "extern char **__model_variables(void);\n"
                                     : "",
              c::statements(Main.getReturnType()->isVoidType() ? "$0; return 0;"
                                                               : "return $0;",
-                           c::call(RenamedMain, Given)))
+                           c::call(Callee, Given)),
+             Name)
       .str();
 }
 

@@ -28,6 +28,8 @@
 
 namespace transver {
 
+struct InputUsage;
+
 /// Options for generating a harness.
 struct Entry {
   /// The name of the function to call. Empty if no harness is requested.
@@ -70,13 +72,24 @@ const clang::FunctionDecl *findEntry(const clang::ASTContext &Unit,
 std::string emitHarness(const clang::FunctionDecl &F, const Entry &E,
                         std::string &Error);
 
+/// Returns the source of a function \p Name that calls one of \p Functions, for a
+/// companion (passes/link/Companion.h). It ends the program after those in \p
+/// LastCalls, unless their result may point to memory and \p EndsAlways is false.
+/// Removes the functions that it does not call from \p Functions.
+std::string emitEntryPoint(
+    llvm::StringRef Name, std::vector<const clang::FunctionDecl *> &Functions,
+    const InputUsage &Usage,
+    llvm::ArrayRef<const clang::FunctionDecl *> LastCalls, bool EndsAlways);
+
 /// Whether the program's \p Main uses its parameters.
 bool readsArguments(const clang::FunctionDecl &Main);
 /// Whether \p Main uses its third parameter, the environment.
 bool readsEnvironment(const clang::FunctionDecl &Main);
 /// Returns the source of a main that calls \p Main with a nondeterministic
 /// command line and environment (utils/models/main.c).
-std::string emitMainWithArguments(const clang::FunctionDecl &Main);
+/// It is called \p Name, and \p Main is called \p Callee.
+std::string emitMainWithArguments(const clang::FunctionDecl &Main,
+                                  llvm::StringRef Name, llvm::StringRef Callee);
 
 } // namespace transver
 

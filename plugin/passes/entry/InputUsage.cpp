@@ -146,9 +146,10 @@ private:
 
 } // namespace
 
-InputUsage::InputUsage(const FunctionDecl &F) {
+InputUsage::InputUsage(ArrayRef<const FunctionDecl *> Functions) {
+  const FunctionDecl &F = *Functions.front();
   Walker Walk(F.getASTContext());
-  const Decls Reached = reachedFrom(F);
+  const Decls Reached = reachedFrom(Functions);
   for (const Decl *D : Reached)
     Walk.TraverseDecl(const_cast<Decl *>(D));
   ChangeFinder Changes;

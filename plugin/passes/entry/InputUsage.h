@@ -21,7 +21,10 @@
 namespace transver {
 
 struct InputUsage {
-  explicit InputUsage(const clang::FunctionDecl &F);
+  explicit InputUsage(const clang::FunctionDecl &F)
+      : InputUsage(std::vector{&F}) {}
+  /// Summarizes several functions as one.
+  explicit InputUsage(llvm::ArrayRef<const clang::FunctionDecl *> Functions);
 
   /// Whether the function or its callees do arithmetic on pointers to \p T, or
   /// cast such pointers to or from another type.

@@ -308,8 +308,14 @@ bool startsWithCount(const Stmt *S) {
 
 } // namespace
 
-std::vector<std::string> macrosForModels(ASTContext &Context) {
+std::vector<std::string> macrosForModels(ASTContext &Context, bool IsWhole) {
   std::vector<std::string> Macros;
+  if (returnsPointer(Context, "strerror_r"))
+    Macros.push_back("__MODEL_GIVES_MESSAGE");
+  renameHiddenMembers(Context, Macros);
+  // All units must agree on the models that they share.
+  if (!IsWhole)
+    return Macros;
   if (provesNoUseAfterClose(Context))
     Macros.push_back("__MODEL_CLOSES_LAST");
   for (const auto &Each : UnusedFeatures)
@@ -317,8 +323,6 @@ std::vector<std::string> macrosForModels(ASTContext &Context) {
           return isReferencedIn(Context, Name);
         }))
       Macros.push_back(Each.Macro.str());
-  if (returnsPointer(Context, "strerror_r"))
-    Macros.push_back("__MODEL_GIVES_MESSAGE");
   if (mayUsePercentN(Context))
     Macros.push_back("__MODEL_COUNTS_OUTPUT");
   if (readsOnlyFirstArguments(Context))
@@ -343,7 +347,6 @@ std::vector<std::string> macrosForModels(ASTContext &Context) {
   if (Read == Sources::Endless)
     Macros.push_back("__MODEL_READS_WITHOUT_END");
   describeSystemCalls(Context, Macros);
-  renameHiddenMembers(Context, Macros);
   return Macros;
 }
 

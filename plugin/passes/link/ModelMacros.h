@@ -17,7 +17,8 @@
 namespace transver {
 
 /// Returns the macros that specialize utils/models for this program.
-std::vector<std::string> macrosForModels(clang::ASTContext &Context);
+std::vector<std::string> macrosForModels(clang::ASTContext &Context,
+                                         bool IsWhole = true);
 
 } // namespace transver
 

@@ -71,6 +71,20 @@ ModelLibrary::File *ModelLibrary::load(StringRef Path) {
   return &New;
 }
 
+ModelLibrary::File *ModelLibrary::loadModelOf(StringRef Name) {
+  if (!mayHave(Name))
+    return nullptr;
+  const std::string &Path = FileOf[Name];
+  return load(sys::path::is_relative(Path) ? Directory + "/" + Path : Path);
+}
+
+const UnitText::Declaration *ModelLibrary::find(StringRef Name) {
+  const File *F = loadModelOf(Name);
+  return F && F->Defining.count(Name)
+             ? &F->Unit->Declarations[F->Defining.lookup(Name).front()]
+             : nullptr;
+}
+
 bool ModelLibrary::addModels(StringRef Path) {
   // A relative path would be resolved against the model directory.
   SmallString<256> Whole(Path);
@@ -108,18 +122,8 @@ void ModelLibrary::require(StringRef Name, File *From) {
     Keep(*From, From->Declaring);
   if (Keep(Whole, Whole.Defining))
     return;
-  auto Found = FileOf.find(Name);
-  if (Found != FileOf.end() && !Disabled.count(Name)) {
-    SmallString<256> Path(Found->second);
-    if (sys::path::is_relative(Path)) {
-      Path = Directory;
-      sys::path::append(Path, Found->second);
-    }
-    if (File *F = load(Path); F && Keep(*F, F->Defining)) {
-      Joined.push_back(Name.str());
-      return;
-    }
-  }
+  if (File *F = loadModelOf(Name); F && Keep(*F, F->Defining))
+    return Joined.push_back(Name.str());
   // The program may still have an inline definition.
   Keep(Whole, Whole.Declaring);
   Missing.push_back(Name.str());

@@ -49,6 +49,9 @@ public:
     return FileOf.count(Name) && !Disabled.count(Name);
   }
 
+  /// Returns the declaration that defines the model of \p Name, or null.
+  const UnitText::Declaration *find(llvm::StringRef Name);
+
   /// Returns the input for mergeUnits(): \p Program, followed by the models
   /// that it or the names in \p AlsoNeeded require.
   std::vector<UnitText> join(const UnitText &Program,
@@ -75,6 +78,7 @@ private:
     std::vector<bool> Kept;
   };
   File *load(llvm::StringRef Path);
+  File *loadModelOf(llvm::StringRef Name);
   static void index(File &F);
   void require(llvm::StringRef Name, File *From);
   void keep(File &F, unsigned Declaration);

@@ -542,6 +542,10 @@ static std::vector<bool> describeDeclarations(ASTContext &Context,
         Context.getSourceManager().isInSystemHeader(D->getLocation());
     Seen[At] = true;
     Own.Layout += layoutOf(D, Context);
+    if (const auto *Value = dyn_cast<ValueDecl>(D);
+        Value && !Unit.IsWhole && isDefinition(D) &&
+        !Value->getType().isConstant(Context))
+      Own.Type = Value->getType().getCanonicalType().getAsString();
     if (const auto *Tag = dyn_cast<TagDecl>(D)) {
       Declare(Tag, At, Tag->isThisDeclarationADefinition());
       if (const auto *Enum = dyn_cast<EnumDecl>(D))

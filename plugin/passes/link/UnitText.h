@@ -90,6 +90,8 @@ struct UnitText {
     bool IsUnusedPrototype = false;
     /// Size and alignment, which distinguish structs with the same spelling.
     std::string Layout;
+    /// The canonical type, if it defines a function or a variable that may change.
+    std::string Type;
     /// The types and enumerators that the declaration introduces at top level.
     std::vector<unsigned> Entities;
     /// The names with external linkage that the declaration declares, defines

@@ -4,10 +4,14 @@
 #include "support/options/Options.h"
 #include "automaton/DiagnosticSink.h"
 #include "automaton/Embedded.h"
+#include "automaton/PropertyFinder.h"
+#include "shared/OptionInfo.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
+#include "llvm/ADT/StringSet.h"
+#include "llvm/Support/LineIterator.h"
 #include <climits>
 #include <dlfcn.h>
 
@@ -106,7 +110,18 @@ bool addAutomaton(bool IsFile, StringRef Name, Options &Opts) {
   return true;
 }
 
-bool readPropertyName(OptionReader &W, Options &Opts) {
+bool readOption(StringRef Text, OptionReader &W, Options &Opts);
+
+bool readProperty(OptionReader &W, Options &Opts) {
+  if (llvm::sys::path::extension(W.Value) == ".prp") {
+    std::vector<std::string> Implied, Names;
+    if (llvm::Error E = PropertyFinder{propertyDirectories()}.readFile(
+            W.Value, Names, Implied))
+      return W.fail(toString(std::move(E)));
+    return llvm::all_of(
+        llvm::concat<std::string>(Names, Implied),
+        [&](StringRef Text) { return readOption(Text, W, Opts); });
+  }
   if (is_contained(W.Properties, W.Value))
     return addAutomaton(false, W.Value, Opts);
   const std::vector<StringRef> Names(W.Properties.begin(), W.Properties.end());
@@ -114,8 +129,45 @@ bool readPropertyName(OptionReader &W, Options &Opts) {
                 didYouMean(nearestWord(W.Value, Names)));
 }
 
-bool readAutomatonFile(OptionReader &W, Options &Opts) {
+bool readAutomaton(OptionReader &W, Options &Opts) {
   return addAutomaton(true, W.Value, Opts);
+}
+
+bool readRankingFunction(OptionReader &W, Options &Opts) {
+  Opts.Candidates.push_back(spellCandidate(W.Key, W.Value));
+  return true;
+}
+constexpr auto readInvariant = readRankingFunction;
+
+bool readCandidates(OptionReader &W, Options &Opts) {
+  const auto File = llvm::MemoryBuffer::getFile(W.Value);
+  if (!File)
+    return W.fail("cannot read '" + W.Value +
+                  "': " + File.getError().message());
+  if ((*File)->getBuffer().contains("entry_type"))
+    return W.fail(
+        "'" + W.Value +
+        "' is a witness; pass it to 'transver transform --candidates'");
+  for (llvm::line_iterator Line(**File, /*SkipBlanks=*/true, '#');
+       !Line.is_at_eof(); ++Line)
+    Opts.Candidates.push_back(Line->trim().str());
+  return true;
+}
+
+bool readModels(OptionReader &W, Options &Opts) {
+  Opts.Models.push_back(W.Value.str());
+  return true;
+}
+
+bool readEntry(OptionReader &W, Options &Opts) { return W.text(Opts.Entry); }
+
+bool readInputSize(OptionReader &W, Options &Opts) {
+  return parseBytes(W.Value, Opts.InputSize.emplace()) ||
+         W.expect("a size such as '64K'");
+}
+
+bool readBounds(OptionReader &W, Options &Opts) {
+  return W.choice("open|pass|error", Opts.Bounds);
 }
 
 bool readProfile(OptionReader &W, Options &Opts) {
@@ -228,6 +280,7 @@ constexpr Reader Readers[] = {
 #define LIST(FIELD, KEY, VALUES, FOR, HELP)                                    \
   READ(KEY, (Opts.FIELD.push_back(W.Value.str()), true))
 #define CUSTOM(NAME, KEY, VALUES, FOR, HELP) {KEY, read##NAME},
+#define SHARED CUSTOM
 #include "shared/Options.def"
 #undef READ
 };
@@ -235,7 +288,11 @@ constexpr Reader Readers[] = {
 bool readOption(StringRef Text, OptionReader &W, Options &Opts) {
   if (is_contained(W.Properties, Text))
     return addAutomaton(false, Text, Opts);
+  if (Text == "help")
+    return Opts.PrintsHelp = true;
   std::tie(W.Key, W.Value) = Text.split('=');
+  if (Text == "explain" || Text == "slice")
+    W.Value = "yes";
   std::vector<StringRef> Candidates;
   for (const Reader &R : Readers) {
     Candidates.push_back(R.Key);
@@ -346,6 +403,13 @@ bool finish(const OptionReader &Last, Options &Opts) {
     return Fail("'report' needs a property or an automaton");
   if (!Opts.Report.empty() && Opts.Report == Opts.Output)
     return Fail("'output' and 'report' both name '" + Opts.Output + "'");
+  if (Opts.LoopAbstraction == LoopAbstractionKind::None &&
+      !Opts.Candidates.empty() && Seen.lookup("standalone") != "no")
+    return Fail("candidates require 'loop-abstraction=induction'");
+  Opts.IsStandalone &=
+      Opts.Emit == EmitKind::Text && !Opts.IsPart && !Opts.isDump() &&
+      Opts.LoopAbstraction <= LoopAbstractionKind::Induction &&
+      (!Opts.Automata.empty() || !Opts.Condition.empty() || Slices);
   if (Opts.Emit == EmitKind::Object && !Opts.ProfileGiven)
     Opts.Prof = Profile::Native;
   if (Opts.Form == OutputForm::Auto &&
@@ -390,6 +454,31 @@ std::vector<std::string> propertyDirectories() {
   // Drop empty directory names, which would denote the working directory.
   llvm::erase_if(Directories, [](const std::string &F) { return F.empty(); });
   return Directories;
+}
+
+void printPluginHelp() {
+  static constexpr std::pair<unsigned, OptionInfo> Table[] = {
+#define PLUGIN_OPTION(W, VALUES, DEFAULT, FOR, HELP)                           \
+  {FOR, {W, VALUES, HELP, DEFAULT}},
+#define SHARED(NAME, W, VALUES, FOR, HELP)                                     \
+  PLUGIN_OPTION(W, VALUES, "", FOR, HELP)
+#define FORWARDED(W, VALUES, FOR, HELP) PLUGIN_OPTION(W, VALUES, "", FOR, HELP)
+#define REPEATED(NAME, FOR)
+#include "shared/Options.def"
+  };
+  llvm::outs() << "usage: clang -fplugin=libtransver.so "
+                  "-fplugin-arg-transver-OPTION... -c FILE.c\n\n";
+  printHelpRow("PROPERTY",
+               "one of " +
+                   llvm::join(propertyNames(propertyDirectories()), ", "));
+  llvm::StringSet<> Listed;
+  for (const auto &[For, O] : Table)
+    if (For & (ForTransform | ForWeaving | ForReduce | ForPluginOnly) &&
+        Listed.insert(O.Name).second)
+      printHelpRow(O.Name + (O.Value ? std::string("=") + O.Value : ""),
+                   O.help());
+  printHelpRow("help", "print this list");
+  llvm::outs().flush();
 }
 
 bool parseOptions(const std::vector<std::string> &Args,

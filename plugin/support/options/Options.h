@@ -16,9 +16,15 @@
 #include "support/source/Ignored.h"
 #include "clang/Basic/Diagnostic.h"
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
+
+namespace clang {
+class FunctionDecl;
+class NamedDecl;
+} // namespace clang
 
 namespace transver {
 
@@ -182,6 +188,30 @@ struct Options {
   /// slice-part=I/N: the slice has group I of N groups of checks.
   unsigned SlicePart = 1, SliceParts = 1;
 
+  /// models=, entry= and input-size=. Empty if they are not given.
+  std::vector<std::string> Models;
+  std::string Entry;
+  std::optional<uint64_t> InputSize;
+  BoundsKind Bounds = BoundsKind::Open;
+  bool PrintsHelp = false;
+
+  /// What a standalone output asks its verifier, for all stages together.
+  struct {
+    std::string Properties; ///< Their names; empty for a reducer alone.
+    bool RecordsStates = false, ChecksAccesses = false, ChecksExit = false;
+    bool IsLiveness = false, IsResidual = false;
+    /// The output has more executions than the program: it is a slice, or its
+    /// loops are abstracted.
+    bool OverApproximates = false;
+  } Question;
+  /// True if each violation names its place and its message, through a macro of
+  /// output/Boilerplate.h.
+  bool NamesViolations = false;
+  /// The library functions that the verifier will know nothing about.
+  std::vector<const clang::NamedDecl *> Unmodeled;
+  /// The functions after which the generated entry point ends the program.
+  std::vector<const clang::FunctionDecl *> LastCalls;
+
   // Settings that come from the compiler or from an earlier stage.
   /// Set by `-w`, which Clang does not apply to a plugin's diagnostics.
   bool IsQuiet = false;
@@ -204,6 +234,14 @@ struct Options {
   /// More `#undef` lines for the top of the output.
   std::vector<std::string> Undefinitions;
 
+  /// Returns true if the output defines `reach_error`. With a profile, the
+  /// verifier's own conventions apply.
+  bool definesError() const { return IsStandalone && !ProfileGiven; }
+  /// Returns true if the output may define and use macros.
+  bool mayUseMacros() const {
+    return definesError() && llvm::StringRef(Output).take_back(2) != ".i";
+  }
+
   bool isDump() const {
     return DumpCfa != DumpKind::None || DumpAutomaton != DumpKind::None ||
            !DumpAnalysis.empty() || isReducerDump() || !Findings.empty() ||
@@ -219,6 +257,9 @@ struct Options {
 /// Returns the directories whose automata replace or extend the built-in
 /// properties.
 std::vector<std::string> propertyDirectories();
+
+/// Prints the options that users can pass to the plugin.
+void printPluginHelp();
 
 /// Parses the plugin's arguments. Reports every error, with a spelling
 /// suggestion where possible, and returns false if there was one.

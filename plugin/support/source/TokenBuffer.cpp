@@ -264,6 +264,15 @@ std::unique_ptr<TokenBuffer> TokenBuffer::attach(Preprocessor &PP) {
       Raw->Unsupported = "a jump out of a named loop";
     }
     Raw->Tokens.push_back(Tok);
+    // The watcher is given the very token that the parser receives.
+    if (Raw->FilterCBMCDialect &&
+        (Tok.is(tok::identifier)
+             ? compat::startsWith(Tok.getIdentifierInfo()->getName(),
+                                  "__CPROVER_") ||
+                   compat::startsWith(Tok.getIdentifierInfo()->getName(),
+                                      "nondet_")
+             : Raw->UsesCBMCDialect && Tok.is(tok::equalequal)))
+      Raw->FilterCBMCDialect(const_cast<Token &>(Tok));
   });
   return Buffer;
 }

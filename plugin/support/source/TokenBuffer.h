@@ -21,6 +21,7 @@
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -87,6 +88,11 @@ public:
   /// as a module import or `#embed`. The location is invalid if there is none.
   clang::SourceLocation UnsupportedAt;
   std::string Unsupported;
+
+  /// If set, is called for each recorded token that may belong to CBMC's
+  /// dialect, and sets the two flags (CBMCDialect.h).
+  std::function<void(clang::Token &)> FilterCBMCDialect;
+  bool UsesCBMCDialect = false, HasContracts = false;
 
 private:
   explicit TokenBuffer(clang::Preprocessor &PP) : PP(PP) {}

@@ -262,40 +262,28 @@ StateCopies::CopyCode StateCopies::buildCopyCode(const ShadowVariable &S,
   if (ByBytes) {
     const Code Copier = Unit.Shared.function(
         "copy_bytes", "void", "void *to, void *from, unsigned long n",
-        "{ unsigned long i; for (i = 0; i < n; i++) ((unsigned char *)to)[i] = "
-        "((unsigned char *)from)[i]; }");
+        Unit.unroll("{ unsigned long i; for (i = 0; i < n; i++) ((unsigned "
+                    "char *)to)[i] = "
+                    "((unsigned char *)from)[i]; }",
+                    Context.getTypeSizeInChars(T).getQuantity()));
     return {Differs, c::quote("$0(&$1, &$2, sizeof $1)", Copier, Copy, Value)};
   }
   const auto *Array = Context.getAsConstantArrayType(T);
-  if (!Array)
-    return {Differs, c::assign(Copy, Value)};
-  // Arrays cannot be assigned, so copy the elements.
-  const QualType Element = Context.getBaseElementType(T).getUnqualifiedType();
-  if (!isVisibleAtFileScope(Element))
-    return {};
-  const auto Pointer = [&](StringRef Name) {
-    return declare(Context.getPointerType(Element), Name, Context);
-  };
-  const uint64_t Count = Context.getConstantArrayElementCount(Array);
+  if (!Array || !S.OnlyIfAliased)
+    return {Differs, Compare.copy(Copy, Value, T)};
   // A verifier should not have to unwind a loop for an array that is left out.
-  if (S.OnlyIfAliased)
-    return {
-        Differs,
-        c::call(Unit.Shared.function(
-                    "copy_array", "void", "void *to, void *from",
-                    c::statements(
-                        "{ struct array { $0; } *p = to, *q = from; *p = *q; }",
-                        declare(Element, c::quote("elements[$0]", Count).str(),
-                                Context))),
-                {Copy, Value})};
-  const Code Copier = Unit.Shared.function(
-      "copy", "void",
-      c::list({Pointer("__transver_to"), Pointer("__transver_from"),
-               "unsigned long n"}),
-      "{ unsigned long i; for (i = 0; i < n; i++) __transver_to[i] = "
-      "__transver_from[i]; }");
-  return {Differs, c::call(Copier, {c::cast(Pointer(""), Copy),
-                                    c::cast(Pointer(""), Value), Count})};
+  const Code Elements =
+      c::quote("elements[$0]", Context.getConstantArrayElementCount(Array));
+  return {
+      Differs,
+      c::call(Unit.Shared.function(
+                  "copy_array", "void", "void *to, void *from",
+                  c::statements(
+                      "{ struct array { $0; } *p = to, *q = from; *p = *q; }",
+                      declareValue(
+                          Context.getBaseElementType(T).getUnqualifiedType(),
+                          Elements.str(), Unit))),
+              {Copy, Value})};
 }
 
 Code StateCopies::spell(const ObjectPath &Object, const Place &P) {
@@ -346,10 +334,24 @@ Code StateCopies::declareCopy(Instance &Inst, const ObjectPath &Object) {
     if (Defined >= Loop.Begin && Defined < Loop.End)
       return {}; // The copy would be declared before its type.
   }
-  if (const NamedDecl *Named = namedBy(T))
-    if (Named->getIdentifier() && isHidden(Named, *Inst.P))
-      return {};
-  const Code Declared = c::statement(declareValue(T, Copy, Unit));
+  // In `state state;`, the variable hides the name of its type.
+  const NamedDecl *Named = namedBy(T);
+  const bool IsTypeHidden =
+      Named && Named->getIdentifier() && isHidden(Named, *Inst.P);
+  if (IsTypeHidden && !isKnown(T) &&
+      (!Object.Steps.empty() || Object.type().hasQualifiers()))
+    return {};
+  const Code Declared =
+      !IsTypeHidden ? c::statement(declareValue(T, Copy, Unit))
+      : isKnown(T)
+          ? c::statements("$0 $1;", Unit.Shared.type([&](StringRef Name) {
+              return declareValue(T, Name, Unit);
+            }),
+                          Copy)
+      : Inst.P->Loop && !isHidden(V, *Inst.P)
+          ? c::statements("__typeof__($0) $1;",
+                          Unit.Fresh.renamed(V->getName().str()), Copy)
+          : Code();
   if (Declared.empty())
     return {};
   if (!IsShared) {

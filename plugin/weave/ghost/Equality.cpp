@@ -82,6 +82,26 @@ Code Equality::differs(const Code &A, const Code &B, QualType T) {
   return c::quote("$0(&$1, &$2)", Comparer, A, B);
 }
 
+Code Equality::copy(const Code &To, const Code &From, QualType T) {
+  const auto *Array = Context.getAsConstantArrayType(T);
+  if (!Array)
+    return c::assign(To, From);
+  const QualType Element = Context.getBaseElementType(T).getUnqualifiedType();
+  const auto Pointer = [&](StringRef Name) {
+    return declareValue(Context.getPointerType(Element), Name, Unit);
+  };
+  const uint64_t Count = Context.getConstantArrayElementCount(Array);
+  const Code Copier = Unit.Shared.function(
+      "copy", "void",
+      c::list({Pointer("__transver_to"), Pointer("__transver_from"),
+               "unsigned long n"}),
+      Unit.unroll("{ unsigned long i; for (i = 0; i < n; i++) __transver_to[i] "
+                  "= __transver_from[i]; }",
+                  Count));
+  return c::call(Copier,
+                 {c::cast(Pointer(""), To), c::cast(Pointer(""), From), Count});
+}
+
 bool Equality::compare(const Code &A, const Code &B, QualType T, unsigned Depth,
                        bool IsBitField, Codes &Body, unsigned &Deepest) {
   T = T.getUnqualifiedType();
@@ -92,8 +112,11 @@ bool Equality::compare(const Code &A, const Code &B, QualType T, unsigned Depth,
     if (!compare(c::quote("$0[i$1]", A, Depth), c::quote("$0[i$1]", B, Depth),
                  Element, Depth + 1, HasNoAddress, Inner, Deepest))
       return false;
-    Body.push_back(c::statements("for (i$0 = 0; i$0 < $1; i$0++) $2", Depth,
-                                 Count, c::braces(c::sequence(Inner))));
+    const Code Loop = c::statements("for (i$0 = 0; i$0 < $1; i$0++) $2", Depth,
+                                    Count, c::braces(c::sequence(Inner)));
+    Body.push_back(Count * countScalars(Element, Context) <= c::MaxUnrolled
+                       ? Unit.unroll(Loop, Count)
+                       : Loop);
     return true;
   };
   if (const auto *Array = Context.getAsConstantArrayType(T))

@@ -8,7 +8,7 @@
 
 namespace transver {
 
-/// Generates exact comparisons of scalars and aggregates, ignoring padding.
+/// Generates exact comparisons and copies of scalars and aggregates, ignoring padding.
 class Equality {
 public:
   explicit Equality(UnitWeave &Unit) : Unit(Unit), Context(Unit.Context) {}
@@ -16,6 +16,9 @@ public:
   /// Returns a condition that is true if the lvalues \p A and \p B of type \p T
   /// differ, or empty code if such values cannot be compared.
   Code differs(const Code &A, const Code &B, clang::QualType T);
+
+  /// Returns the code that assigns \p From to \p To, also if \p T is an array whose elements can be assigned.
+  Code copy(const Code &To, const Code &From, clang::QualType T);
 
 private:
   /// Appends statements to \p Body that return 1 if \p A and \p B differ.

@@ -15,6 +15,8 @@ constexpr c::Fixed MemoryLogC{
 /// The maximum number of logged memory locations (cells) per type, unless the
 /// options request more.
 constexpr unsigned MaxCells = 64;
+/// Likewise if the log's loops are unrolled and it has no bytes. A verifier then pays for each cell.
+constexpr unsigned MaxUnrolledCells = 16;
 /// The maximum number of heap blocks that the log can record as allocated since
 /// the program state was last saved and not yet freed.
 constexpr unsigned MaxBlocks = 8;
@@ -26,6 +28,7 @@ unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
   uint64_t Bytes = 0;
   switch (N.NoteKind) {
   case Note::Write:
+  case Note::OtherUnit:
     return 1;
   case Note::WriteBytes:
     Bytes = Context.getTypeSizeInChars(N.Subject->getType()).getQuantity();
@@ -85,16 +88,26 @@ MemoryLog::MemoryLog(UnitWeave &Unit, const ShadowStorage &Storage,
   if (!Plan.usesLog())
     return;
   unsigned Writes = 0;
+  bool HasBytes = false;
   llvm::SmallPtrSet<const clang::Type *, 4> Types;
   for (unsigned I = 0; I < Functions; ++I)
     for (const NoteAt &N : Plan.notes(I))
       if (const unsigned Cells = cellsOf(N, Context)) {
         Writes += Cells;
+        if (N.NoteKind == Note::OtherUnit) {
+          for (const QualType T : loggedTargets(*cast<CallExpr>(N.Subject)))
+            if (!T.isNull())
+              Types.insert(cellType(T, Context).getTypePtr());
+          continue;
+        }
+        HasBytes |= N.NoteKind != Note::Write;
         Types.insert(N.NoteKind == Note::Write
                          ? cellType(N.Subject->getType(), Context).getTypePtr()
                          : Context.UnsignedCharTy.getTypePtr());
       }
   HasMixedCells = Types.size() > 1;
+  if (Unit.Opts.mayUseMacros() && !HasBytes)
+    Capacity = std::max(MaxUnrolledCells, Unit.Opts.LogCells);
   Capacity = std::min(Capacity, Unit.Opts.LogCells * std::max(Writes, 1u));
 }
 
@@ -157,25 +170,30 @@ Code MemoryLog::functionFor(QualType T) {
   // has the value that it had when the state was saved. A write that overlaps
   // an existing log entry is therefore logged byte by byte, skipping the bytes
   // that are already logged.
+  // A struct is logged whole all the same, which can only hide a repetition.
   Code IfMet;
-  if (HasMixedCells)
+  if (HasMixedCells && !T->isRecordType())
     IfMet = c::statements(
         "if (__transver_log_meets(($0)__transver_p, sizeof *__transver_p)) $1",
         Unit.AddressType,
         Context.hasSameType(T, Context.UnsignedCharTy)
             ? "return __transver_p;"
-            : c::statements("for (i = 0; i < sizeof *__transver_p; i++) "
-                            "$0((unsigned char *)__transver_p + i); else",
-                            functionFor(Context.UnsignedCharTy)));
+            : c::statements(
+                  "$0 else",
+                  Unit.unroll(c::statements(
+                                  "for (i = 0; i < sizeof *__transver_p; i++) "
+                                  "$0((unsigned char *)__transver_p + i);",
+                                  functionFor(Context.UnsignedCharTy)),
+                              Context.getTypeSizeInChars(T).getQuantity())));
   auto Substitutions = holes();
   Substitutions.append({{"LOG", Stem}, {"IFMET", IfMet}});
   // The logging function is called at every write, so keep the compiler from
   // inlining it, which would dominate the code size.
-  Unit.Shared.line(c::statements(Unit.isNative()
-                                     ? "static __attribute__((noinline)) $0 $1"
-                                     : "static $0 $1",
-                                 Head(Unit.isNative() ? Stem + "_add" : Stem),
-                                 MemoryLogC.body("add", Substitutions)));
+  Unit.Shared.line(c::statements(
+      Unit.isNative() ? "static __attribute__((noinline)) $0 $1"
+                      : "static $0 $1",
+      Head(Unit.isNative() ? Stem + "_add" : Stem),
+      Unit.unroll(MemoryLogC.body("add", Substitutions), Capacity)));
   if (Unit.isNative())
     Unit.Shared.line(c::statements(
         "static $0 { if ($1 && !__transver_log_full) $2; return __transver_p; "
@@ -190,7 +208,7 @@ Code MemoryLog::bytesFunction() {
   return Unit.Shared.function(
       "log_bytes", "void",
       c::quote("void *p, $0 n", typeName(Context.getSizeType(), Context)),
-      MemoryLogC.body("bytes", Substitutions));
+      Unit.unroll(MemoryLogC.body("bytes", Substitutions), Capacity));
 }
 
 Code MemoryLog::blockFunction(StringRef Operation) {
@@ -204,7 +222,7 @@ Code MemoryLog::blockFunction(StringRef Operation) {
       Stem, "void",
       Operation == "free" ? "void *p"
                           : c::quote("void *p, $0 size", Unit.AddressType),
-      MemoryLogC.body(Operation, holes()));
+      Unit.unroll(MemoryLogC.body(Operation, holes()), MaxBlocks));
 }
 
 Code MemoryLog::forget(const Code &Name) {
@@ -261,6 +279,12 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
     return c::call(
         Function, {Text(Pointer), Context.getTypeSizeInChars(T).getQuantity()});
   }
+  case Note::OtherUnit:
+    use();
+    return Imports.before(
+        *Call, Text, Storage.Saving, [&](QualType T, const Code &Pointer) {
+          return c::call(functionFor(cellType(T, Context)), Pointer);
+        });
   case Note::Discard:
   case Note::Invalidate:
     use();
@@ -302,6 +326,11 @@ Codes MemoryLog::epilogue(Equality &Compare) const {
         Reset = {"__transver_log_full = 0",
                  HasBlocks ? "__transver_born_n = 0" : ""},
         Meets = {Counter}, Forget = {Counter, "(void)from", "(void)size"};
+  Reset.append(Imports.Save);
+  for (const Code &Condition : Imports.Differs)
+    Differs.push_back(c::when(Condition, "return 1"));
+  if (!Logs.empty())
+    Forget.insert(Forget.begin(), "unsigned k, n");
   for (const OfType &Log : Logs) {
     Differs.push_back(c::statements(
         "for (i = 0; i < $0_n; i++) if ($1) return 1;", Log.Stem,
@@ -313,15 +342,17 @@ Codes MemoryLog::epilogue(Equality &Compare) const {
         "from - ($1)$0_at[i] < sizeof *$0_at[i]) return 1;",
         Log.Stem, Unit.AddressType));
     Forget.push_back(c::statements(
-        "for (i = 0; i < $0_n;) if (($1)$0_at[i] - from < size) { "
-        "$0_n--; $0_at[i] = $0_at[$0_n]; $0_old[i] = $0_old[$0_n]; } "
-        "else i++;",
+        "k = n = $0_n; for (i = 0; i < n; i++) if (($1)$0_at[--k] - from < "
+        "size) { "
+        "$0_n--; $0_at[k] = $0_at[$0_n]; $0_old[k] = $0_old[$0_n]; }",
         Log.Stem, Unit.AddressType));
   }
   Differs.push_back("return 0");
   Meets.push_back("return 0");
   const auto Define = [&](const char *Form, const Codes &Body) {
-    return c::statements(Form, c::braces(c::sequence(Body)), Unit.AddressType);
+    return Unit.unroll(
+        c::statements(Form, c::braces(c::sequence(Body)), Unit.AddressType),
+        Capacity);
   };
   Codes Lines = {Define("static int __transver_log_differs(void) $0", Differs),
                  Define("static void __transver_log_reset(void) $0", Reset)};

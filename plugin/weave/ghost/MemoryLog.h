@@ -15,8 +15,7 @@
 #define TRANSVER_WEAVE_GHOST_MEMORYLOG_H
 
 #include "shared/code/Fixed.h"
-#include "weave/ghost/Equality.h"
-#include "weave/shadow/Plan.h"
+#include "weave/ghost/Summaries.h"
 
 namespace transver {
 
@@ -61,6 +60,7 @@ private:
   UnitWeave &Unit;
   clang::ASTContext &Context;
   const ShadowStorage &Storage;
+  SummaryImporter Imports{Unit};
   unsigned Capacity = 0; ///< The number of log entries per type.
   bool IsDeclared = false, HasBlocks = false, Forgets = false;
   /// True if writes of several types are logged, so that entries may overlap.

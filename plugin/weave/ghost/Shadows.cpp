@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Shadows.h"
+#include "weave/ghost/Contracts.h"
+#include "weave/unit/OtherUnits.h"
 #include "weave/unit/Places.h"
 #include "clang/Basic/TargetInfo.h"
 #include "llvm/ADT/StringExtras.h"
@@ -27,6 +29,9 @@ static PlanOptions getPlanOptions(const UnitWeave &Unit) {
   W.Unfair = Unit.Opts.Unfair;
   W.IsExecuted = Unit.isNative();
   W.AllowsRaces = Unit.isNative() || Unit.Opts.Avoids & AvoidThreads;
+  W.LimitsCopies = Unit.Opts.mayUseMacros();
+  if (W.Shadows && Unit.IsOpen && !Unit.isNative() && !Unit.Opts.Explain)
+    W.MayHaveSummary = mayHaveSummary;
   W.Only = Unit.Opts.Loops;
   if (llvm::all_of(Unit.Automata, [](const Automaton *A) {
         return A->ForEach != Automaton::Each::Loop ||
@@ -248,9 +253,20 @@ Instance *Shadows::make(const Place &P, unsigned Automaton, const CFA &C) {
     }
     if (P.UsesLog)
       addLog(Inst);
+    const ContractFit Fit = adaptToContract(Unit, Inst, Lines);
+    if (Fit.Reason && !Fit.IsChecked) {
+      announce(P, C, {Fit.Reason, Fit.Remedy}, /*IsChecked=*/false);
+      Unit.Report.addCaveat(Automaton, Fit.Reason);
+      Qualifiers.forget(Inst);
+      return nullptr;
+    }
+    if (Fit.Reason)
+      announce(P, C, {Fit.Reason, Fit.Remedy}, /*IsChecked=*/true);
+    // A contract forbids writing a global, which is needed only to share other globals.
     if (Unit.isNative())
       addSchedule(Inst);
-    else if (!Storage.Saving.empty())
+    else if (!Storage.Saving.empty() && (!Fit.HasContract || P.UsesLog ||
+                                         P.MayDiscard || !P.Watched.empty()))
       Inst.Save.push_back(c::assign(Storage.Saving, 1));
     report(P, Automaton, C);
   }
@@ -389,7 +405,10 @@ Codes Shadows::epilogue() {
       Unit.Gaps.push_back({Where,
                            "this function may hang without a loop: " + Reason,
                            UseOtherEngines});
-  return Log.epilogue(Compare);
+  Codes Lines = Log.epilogue(Compare);
+  if (getPlanOptions(Unit).MayHaveSummary && hasOtherUnits(Unit.Context))
+    Lines.append(SummaryExporter(Unit, Plan.effects(), Compare).epilogue());
+  return Lines;
 }
 
 } // namespace transver

@@ -113,6 +113,8 @@ Code StateFlags::guard(const NoteAt &N, const OperandText &Text) {
   Code Object;
   if (N.ByLibrary) {
     Pointer = N.ByLibrary->Pointer;
+    if (N.ByLibrary->Extent == LibraryAccess::Size::Everything)
+      return c::call(Function, {"0", c::cast(Unit.AddressType, "-1")});
     if (N.ByLibrary->Extent == LibraryAccess::Size::Counted)
       return c::call(Function, {Text(Pointer),
                                 Text(cast<CallExpr>(N.Subject)->getArg(2))});

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "shared/code/Fixed.h"
+#include "support/ModelCode.h"
 #include "weave/ghost/AssignedFlags.h"
 #include "weave/ghost/Shadows.h"
 #include "weave/place/FunctionWeave.h"
@@ -66,6 +67,12 @@ Codes weaveProgramEnd(FunctionWeave &W, ArrayRef<Site> AtEnd) {
         weavePartEnd(W, S, AsFunction(Step), HasQuickExit());
       else
         Steps.push_back(Step);
+  if (llvm::is_contained(Unit.Opts.LastCalls, &W.F)) {
+    Unit.Shared.line(c::statements(
+        "__attribute__((unused)) static void $0$1(void) $2", AfterLastCall,
+        W.F.getName(), c::braces(c::sequence(Steps))));
+    return {};
+  }
   if (Steps.empty())
     return {};
   if (Unit.Opts.Others == OtherUnits::Linked)

@@ -48,6 +48,10 @@ PlaceCaveat caveatFor(HiddenEffect H) {
   case Kind::Read:
     return {Calls + ", which counts as progress except at the end of the file",
             "use 'environment=repeats' to allow endless input"};
+  case Kind::OtherUnit:
+    return {Calls + ", which counts as progress unless it only writes globals "
+                    "and the targets of its arguments",
+            nullptr};
   case Kind::None:
   case Kind::Input: // The user has declared it finite.
   case Kind::EndOfFileTest:

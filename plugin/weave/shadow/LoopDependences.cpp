@@ -255,6 +255,27 @@ private:
     }
   }
 
+  /// The log and the callee's unit compare what it writes, so nothing is saved by name.
+  void callOfOtherUnit(const CallExpr &Call) {
+    executionDecides();
+    add(Reads,
+        Paths.locate({nullptr, LibraryAccess::Size::Everything, false}, Call),
+        Decides, &Call,
+        LibraryAccess{nullptr, LibraryAccess::Size::Everything, false});
+    for (const Expr *Argument : Call.arguments()) {
+      value(Argument, Decides);
+      if (const QualType To = Argument->getType()->getPointeeType();
+          !To.isNull() && !To.isConstQualified() && !To->isFunctionType())
+        if (ObjectPath Target = Paths.locate(
+                {Argument, LibraryAccess::Size::Object, true}, Call);
+            !Target.IsConstant)
+          add(Writes, std::move(Target), Decides, nullptr);
+    }
+    for (const VarDecl *V : Effects.addressTakenGlobals())
+      if (V->isExternallyVisible() && !V->getType().isConstant(Context))
+        add(Writes, {V}, Decides, nullptr);
+  }
+
   void call(const CallExpr &Call, unsigned To) {
     const llvm::SaveAndRestore<const Expr *> Own(
         Cause, Stack.size() > 1 ? Cause : &Call);
@@ -270,6 +291,8 @@ private:
     }
     if (!F || Hidden.K == HiddenEffect::Kind::Stateful)
       return giveUp();
+    if (Hidden.K == HiddenEffect::Kind::OtherUnit)
+      return callOfOtherUnit(Call);
     if (F->isNoReturn())
       return executionDecides();
     if (Effects.isLibrary(F))

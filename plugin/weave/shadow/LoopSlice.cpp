@@ -98,6 +98,7 @@ private:
   bool surelyReturns(const CallExpr &Call) const {
     const FunctionDecl *F = Call.getDirectCallee();
     return Effects.isLibrary(F) &&
+           Effects.hiddenAt(Call).K != HiddenEffect::Kind::OtherUnit &&
            effectOfLibraryCall(Call) != External::NoReturn &&
            !has(*F, Trait::DiscardsExecutions);
   }

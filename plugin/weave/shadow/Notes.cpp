@@ -203,6 +203,8 @@ void NotePlan::noteLibraryWrites(unsigned I, EdgeId E,
     Into.push_back(
         {E, true, IsWellFormed ? NoteKind : Note::Invalidate, &Call});
   };
+  if (Effects.hiddenAt(Call).K == HiddenEffect::Kind::OtherUnit)
+    return Add(true, Note::OtherUnit);
   switch (effectOfLibraryCall(Call)) {
   case External::Allocates:
     if (!Call.getType()->isPointerType() ||

@@ -11,6 +11,7 @@
 #include "support/Types.h"
 #include "support/ast/Children.h"
 #include "weave/shadow/RecursionPlaces.h"
+#include "weave/shadow/WriteSummary.h"
 #include "clang/Basic/SourceManager.h"
 
 using namespace clang;
@@ -237,6 +238,7 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
           "the size of '" + S.Object.str() + "' differs from that of its type";
   }
   P.Errno = Whole.Errno;
+  P.UsesLog |= Whole.has(HiddenEffect::Kind::OtherUnit);
   addCaveats(P, Whole);
   P.TestsEndOfFile = Whole.has(HiddenEffect::Kind::Read) &&
                      Whole.has(HiddenEffect::Kind::EndOfFileTest);
@@ -433,6 +435,20 @@ void ShadowPlan::selectObjects(Place &P, const LoopCycles &Loop,
       P.Shadow.push_back({S});
 }
 
+bool ShadowPlan::logsInstead(Place &P, const SlicedObject &Object) {
+  const VarDecl *V = Object.Object.Root;
+  const QualType T = Object.Object.type();
+  // The helpers that copy arrays are at file scope.
+  const bool IsLocalType = !isKnown(T) && containsArray(T);
+  if (V->getStorageClass() == SC_Register ||
+      !(IsLocalType || (Opts.LimitsCopies && !Object.OnlyIfAliased &&
+                        countScalars(T, Unit.Context) > MaxCopiedScalars)))
+    return false;
+  Notes.Hidden.insert(V->getCanonicalDecl());
+  refuseVolatile(P, V);
+  return P.UsesLog = true;
+}
+
 /// Adds \p Object, a variable or a part of one, to the state of \p Loop.
 void ShadowPlan::addObject(Place &P, const LoopCycles &Loop,
                            const SlicedObject &Object) {
@@ -464,6 +480,8 @@ void ShadowPlan::addObject(Place &P, const LoopCycles &Loop,
         ("a jump bypasses the declaration of '" + V->getName() + "'").str();
     return;
   }
+  if (logsInstead(P, Object))
+    return;
   ShadowVariable &S = P.Shadow.emplace_back(ShadowVariable{Object});
   const QualType T = V->getType();
   if (!V->hasLocalStorage() || isa<ParmVarDecl>(V) ||
@@ -635,7 +653,8 @@ void ShadowPlan::planRecursion(Place &P) {
       refuseVolatile(P, V);
       continue;
     }
-    P.Shadow.push_back({{{V}}});
+    if (!logsInstead(P, {{V}}))
+      P.Shadow.push_back({{{V}}});
   }
   if (Whole.WritesMemory && (Whole.ReadsMemory || Escaped))
     P.UsesLog = true;

@@ -133,6 +133,7 @@ enum class Note {
   /// Like Write, but logs bytes; for a bit-field, those of its struct.
   WriteBytes,
   LibraryWrite, ///< The call Subject is about to perform ByLibrary.
+  OtherUnit,    ///< The call Subject writes what its summary says.
   CopyString,   ///< The call Subject copies a string.
   Free,         ///< The call Subject frees its first argument.
   Allocated,    ///< The call Subject returned a new allocation.
@@ -179,6 +180,8 @@ struct PlanOptions : EffectOptions {
   /// The loops that are known to terminate and are therefore not instrumented.
   /// May be null.
   const llvm::DenseSet<const clang::Stmt *> *Ending = nullptr;
+  /// Log the writes to an object that is too large to be compared without a loop.
+  bool LimitsCopies = false;
   bool SkipsCounted = false; ///< Also skip loops that have a simple counter.
   /// Restricts instrumentation to `function:NAME` or `line:N`, unless it is
   /// empty.
@@ -260,6 +263,7 @@ public:
   bool isAddressTaken(const clang::VarDecl *V) const {
     return Effects.isAddressTaken(V);
   }
+  const UnitEffects &effects() const { return Effects; }
   bool hasConcurrency() const { return Effects.hasConcurrency(); }
   /// Returns why the program may fail to terminate even if all loops and
   /// recursions do, and the function concerned. The reason may be empty.
@@ -273,6 +277,8 @@ private:
   void selectObjects(Place &P, const LoopCycles &Loop, const Effect &Whole,
                      const LoopSlice *Slice);
   void addObject(Place &P, const LoopCycles &Loop, const SlicedObject &Object);
+  /// Returns true, and logs the writes to \p Object, if a copy of it is impractical.
+  bool logsInstead(Place &P, const SlicedObject &Object);
   void findArgumentReads(Place &P, const LoopCycles &Loop);
   /// \p BreaksCycle is true if recursionPlaces() has chosen the function.
   void planFunction(unsigned I, bool BreaksCycle);

@@ -34,6 +34,19 @@ Code Helpers::type(function_ref<std::string(StringRef)> Declare) {
   return Name;
 }
 
+StringSet<> Helpers::names() const {
+  StringSet<> All;
+  for (const auto &Entry : Known) {
+    All.insert(Entry.second.text());
+    // The rest of a function has only parameters and local variables.
+    for (StringRef Rest = Entry.first().split(") {").first;
+         !(Rest = Rest.substr(Rest.find("__transver_"))).empty();
+         Rest = Rest.drop_front())
+      All.insert(Rest.take_while(isWordCharacter));
+  }
+  return All;
+}
+
 void Helpers::line(ArrayRef<Code> Declarations) {
   for (const Code &Each : Declarations)
     if (const std::string Text = Each.str(); Known.try_emplace(Text).second)

@@ -48,6 +48,9 @@ public:
     Edits.insertLine(Places.back(), Declaration);
   }
 
+  /// Returns the generated names that the definitions mention.
+  llvm::StringSet<> names() const;
+
   /// Returns true if line() has inserted \p Declaration.
   bool hasLine(const Code &Declaration) const {
     return Known.count(Declaration.str());

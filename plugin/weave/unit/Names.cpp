@@ -264,7 +264,7 @@ bool isSystemFunction(StringRef Name, const ASTContext &Context) {
 
 void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
                      Names &Fresh, bool KeepLibrary, bool IsPart,
-                     StringRef Kept, EditSet &Edits,
+                     bool KeepAssertions, StringRef Kept, EditSet &Edits,
                      std::vector<std::string> &Epilogue, bool KeepUnused) {
   auto IsElsewhere = [&](StringRef Name) {
     return IsPart && KeepLibrary && isVariableElsewhere(Name, Context);
@@ -296,13 +296,14 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
   for (const char *Name : ErrorFunctions)
     if (Name != Kept)
       Consider(Name);
-  if (!KeepLibrary)
-    for (const char *Name : LibraryErrors)
+  // Our reach_error needs the library's function, not the program's.
+  for (const StringRef Name : LibraryErrors)
+    if (!KeepLibrary && (!KeepAssertions || definesFunction(Context, Name) ||
+                         Name == "__assert_perror_fail"))
       Consider(Name);
-  else
-    for (const char *Name : NamesOfRuntime)
-      if (isInternal(Name, Context))
-        Consider(Name);
+  for (const char *Name : NamesOfRuntime)
+    if (KeepLibrary && isInternal(Name, Context))
+      Consider(Name);
   // Rename a static `abort` of the input, because the generated stubs for error
   // functions must call the C library's `abort`.
   if (isInternal("abort", Context))
@@ -347,6 +348,25 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
       (Fresh.isRenamed("abort") || !functionNamed("abort", Context) ||
        functionNamed("abort", Context)->getLocation().isInvalid()))
     Epilogue.insert(Epilogue.begin(), "extern void abort(void);");
+}
+
+TokenIndex findFirstAssertion(const ASTContext &Context,
+                              const TokenBuffer &Tokens) {
+  const FunctionDecl *F = functionNamed(LibraryErrors[0], Context),
+                     *Abort = functionNamed("abort", Context);
+  if (!F || !F->isReferenced() || F->hasBody() ||
+      (Abort && !Abort->getBuiltinID()))
+    return Tokens.size();
+  const SourceManager &SM = Context.getSourceManager();
+  TokenIndex I = Tokens.indexOf(F->getMostRecentDecl()->getLocation());
+  if (!F->getMostRecentDecl()->getLexicalDeclContext()->isTranslationUnit() ||
+      I == Tokens.size())
+    return Tokens.size();
+  while (++I < Tokens.size())
+    if (nameOf(Tokens[I]) == F->getIdentifier() &&
+        SM.isWrittenInMainFile(SM.getExpansionLoc(Tokens[I].getLocation())))
+      break;
+  return I;
 }
 
 bool isUsableAsErrorFunction(StringRef Name, const ASTContext &Context) {

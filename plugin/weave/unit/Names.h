@@ -77,13 +77,19 @@ private:
 /// function used by the runtime are renamed instead.
 /// \param IsPart The unit is compiled separately, and other units choose the
 /// same new names.
+/// \param KeepAssertions Keep the C library's assertion functions in any case.
 /// \param Kept If not empty, an error function that keeps its name because the
 /// property is that it is never called.
 /// \param KeepUnused Keep the assertion functions that a system header declares but the unit does not use.
 void renameOwnErrors(clang::ASTContext &Context, const TokenBuffer &Tokens,
                      Names &Fresh, bool KeepLibrary, bool IsPart,
-                     llvm::StringRef Kept, EditSet &Edits,
+                     bool KeepAssertions, llvm::StringRef Kept, EditSet &Edits,
                      std::vector<std::string> &Epilogue, bool KeepUnused);
+
+/// Returns the first token of the main file from which on a macro can follow each
+/// call of the C library's assertion function with `abort()`, or the end of the unit.
+TokenIndex findFirstAssertion(const clang::ASTContext &Context,
+                              const TokenBuffer &Tokens);
 
 /// Returns true if \p Name is a function that only system headers declare.
 bool isSystemFunction(llvm::StringRef Name, const clang::ASTContext &Context);

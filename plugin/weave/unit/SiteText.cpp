@@ -8,6 +8,7 @@
 #include "weave/unit/Places.h"
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Path.h"
 
 using namespace clang;
 
@@ -182,6 +183,67 @@ std::string describeSite(const Site &S, const FunctionDecl &F,
       Text += ": " + Unit.Tokens.text(R) + (Short ? "" : " ...");
   }
   return Unit.isMonitor() ? Text + describeCaptures(S, Unit) : Text;
+}
+
+SmallVector<std::string, 1> messagesOf(const Site &S, const UnitWeave &Unit) {
+  const Automaton &A = *Unit.Automata[S.Automaton];
+  SmallVector<std::string, 1> Messages;
+  const auto Add = [&](const Transition &T, const Action *Assertion) {
+    if (std::string Message = monitorMessage(A, T, Assertion);
+        !llvm::is_contained(Messages, Message))
+      Messages.push_back(std::move(Message));
+  };
+  for (const Reaction &R : S.Reactions)
+    for (const Alternative &Alt : R.Alternatives) {
+      const Transition &T = *Alt.T;
+      for (const Action &Act : T.Actions)
+        if (Act.K == Action::Kind::Assert && Act.Expr)
+          Add(T, &Act);
+      if (T.To == Transition::Target::Error ||
+          (T.To == Transition::Target::State && T.ToState < A.States.size() &&
+           A.States[T.ToState].IsTarget))
+        Add(T, nullptr);
+    }
+  return Messages;
+}
+
+Code nameViolation(const Site &S, const FunctionDecl &F, const UnitWeave &Unit,
+                   std::string Message) {
+  const PresumedLoc Place =
+      Unit.Context.getSourceManager().getPresumedLoc(locationOf(S, F));
+  const std::string
+      Line = std::to_string(Place.isValid() ? Place.getLine() : 0),
+      Where = (Place.isValid()
+                   ? llvm::sys::path::filename(Place.getFilename()).str()
+                   : "") +
+              ":" + Line;
+  if (Message.empty())
+    Message = S.Goal ? "goal " + std::to_string(S.Goal) + " is reached"
+                     : llvm::join(messagesOf(S, Unit), ", or ");
+  const auto Fill = [&](StringRef Placeholder, StringRef Value) {
+    for (size_t At = 0; (At = Message.find(Placeholder, At)) != Message.npos;
+         At += Value.size())
+      Message.replace(At, Placeholder.size(), Value);
+  };
+  // Only an execution knows where a variable was assigned.
+  const Automaton &A = *Unit.Automata[S.Automaton];
+  for (size_t At = 0; (At = Message.find('@', At)) != Message.npos; ++At)
+    if (const std::string Name =
+            StringRef(Message).substr(At + 1).take_while(isWordCharacter).str();
+        Unit.GhostsOf[S.Automaton].Locals.count(Name) ||
+        (!Name.empty() && !A.BlockSets.empty()))
+      Message.replace(At, Name.size() + 1, "an earlier point");
+  if (StringRef(Message).contains('$')) {
+    Fill("$location", Where);
+    Fill("$line", Line);
+    Fill("$rawstatement",
+         describeOperation(S.E->Op, Unit.Tokens, Unit.RangeOf));
+    const std::string Captures = describeCaptures(S, Unit);
+    for (const StringRef Capture : llvm::split(Captures, '\0'))
+      if (!Capture.empty())
+        Fill(Capture.split('=').first, Capture.split('=').second);
+  }
+  return c::literal(Where + ": " + Unit.Names[S.Automaton] + ": " + Message);
 }
 
 } // namespace transver

@@ -39,6 +39,15 @@ inline const clang::Expr *matchedExpr(const Alternative &Alt) {
 std::string monitorMessage(const Automaton &A, const Transition &T,
                            const Action *Assertion);
 
+/// Returns the distinct messages with which the transitions of \p S can fail.
+llvm::SmallVector<std::string, 1> messagesOf(const Site &S,
+                                             const UnitWeave &Unit);
+
+/// Returns the literal `"file:line: automaton: message"` for a verifier's report.
+/// An empty \p Message stands for that of \p S.
+Code nameViolation(const Site &S, const clang::FunctionDecl &F,
+                   const UnitWeave &Unit, std::string Message = "");
+
 } // namespace transver
 
 #endif

@@ -9,6 +9,8 @@ using namespace clang;
 namespace transver {
 
 Code PrimitiveEmitter::error(const Code &Where) const {
+  if (NamesViolations)
+    return c::error(Where);
   return c::error(IsNative ? c::call("__transver_violation", Where)
                            : c::call(ReachError));
 }
@@ -49,8 +51,13 @@ Code lengthFunction(UnitWeave &Unit, StringRef Stem, const Code &Character,
   const Code Size = typeName(Unit.Context.getSizeType(), Unit.Context);
   return Unit.Shared.function(
       Stem, Size, c::quote("const $0 *s", Character),
-      c::statements("{ $0 n = 0; while (s[n]) n++; return $1; }", Size,
-                    c::list({"n", Extra}, " + ")));
+      Unit.unroll(
+          c::statements(Unit.Opts.mayUseMacros()
+                            ? "{ $0 i, n = 0; for (;;) for (i = 0; i < 16; "
+                              "i++) { if (!s[n]) return $1; n++; } }"
+                            : "{ $0 n = 0; while (s[n]) n++; return $1; }",
+                        Size, c::list({"n", Extra}, " + ")),
+          16));
 }
 
 } // namespace transver

@@ -19,6 +19,7 @@
 
 #include "output/Report.h"
 #include "product/Product.h"
+#include "shared/code/Unroll.h"
 #include "support/Fits.h"
 #include "support/Types.h"
 #include "support/options/Options.h"
@@ -55,11 +56,13 @@ constexpr const char *ChooseFunction = "__transver_choose";
 /// output uses, so that they can be declared.
 class PrimitiveEmitter {
 public:
-  explicit PrimitiveEmitter(Profile Prof) : IsNative(Prof == Profile::Native) {}
+  explicit PrimitiveEmitter(const Options &Opts)
+      : IsNative(Opts.Prof == Profile::Native),
+        NamesViolations(Opts.NamesViolations) {}
 
   /// Returns the call that reports a violation. \p Where, a string with the
   /// source location, is passed only in output that is executed (the native
-  /// profile).
+  /// profile). With Options::NamesViolations, it is the whole call.
   Code error(const Code &Where) const;
   Code choice() const;
   Code stop() const;
@@ -73,7 +76,7 @@ public:
   bool isUsed(c::Use Uses) const { return Used & Uses; }
 
 private:
-  bool IsNative;
+  bool IsNative, NamesViolations;
   Code Stop;
   unsigned Used = 0;
 };
@@ -111,7 +114,7 @@ struct UnitWeave {
   ReportBuilder &Report;
   /// The spelling of `uintptr_t` for the target.
   const Code AddressType = typeName(Context.getUIntPtrType(), Context);
-  PrimitiveEmitter Prims{Opts.Prof};
+  PrimitiveEmitter Prims{Opts};
   bool Failed = false; ///< True if an error was reported.
   // The generators of the different kinds of ghost state (weave/ghost). Each
   // pointer is null if no automaton needs that kind.
@@ -151,6 +154,12 @@ struct UnitWeave {
   bool isForReader() const {
     return Opts.IsReadable && Opts.Prof == Profile::SvComp && !Opts.Explain &&
            !Opts.Avoids && Opts.Slice == SliceKind::None;
+  }
+
+  /// Returns \p Text with its loops of at most \p Max iterations unrolled, if the
+  /// user chooses the bound (shared/code/Unroll.h).
+  Code unroll(const Code &Text, uint64_t Max) const {
+    return Opts.mayUseMacros() ? c::unroll(Text, Max) : Text;
   }
 
   /// Returns true if the verifier can test pointer validity itself, so that the

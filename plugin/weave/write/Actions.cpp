@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/CParser.h"
+#include "output/Boilerplate.h"
 #include "shared/code/Complement.h"
 #include "weave/Origins.h"
 #include "weave/unit/Instance.h"
+#include "weave/unit/SiteText.h"
 #include "weave/write/Explain.h"
 #include "weave/write/Monitor.h"
 #include "weave/write/Reactions.h"
@@ -247,6 +249,11 @@ Code violation(Firing &F, const Action *Assertion) {
   // An explanation would mix the histories of different configurations.
   if (F.G.Monitor || (F.Unit.isMonitor() && !F.Unit.Opts.Explain))
     return emitMonitorViolation(F, Assertion);
+  if (F.Unit.Opts.NamesViolations && messagesOf(F.S, F.Unit).size() > 1)
+    return c::error(
+        c::call(ViolationMacro,
+                nameViolation(F.S, F.Program.F, F.Unit,
+                              monitorMessage(F.A, *F.Alt->T, Assertion))));
   return F.Unit.Opts.Explain ? emitExplainedViolation(F, Assertion)
                              : F.Unit.Prims.error(F.where());
 }

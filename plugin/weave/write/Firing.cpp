@@ -5,6 +5,7 @@
 #include "automaton/CParser.h"
 #include "automaton/Lexer.h"
 #include "automaton/print/Print.h"
+#include "output/Boilerplate.h"
 #include "weave/ghost/ElementSets.h"
 #include "weave/unit/SiteText.h"
 #include "weave/write/Monitor.h"
@@ -256,11 +257,13 @@ Code Firing::pass(const Code &Value, QualType Type) {
 }
 
 Code Firing::where() {
-  return !Unit.isNative() ? Code()
+  return !Unit.isNative() && !Unit.Opts.NamesViolations ? Code()
          : Template       ? Template->holeFor(nullptr)
          : !Where.empty() ? Where
          : Shape          ? ShapeHoles::place()
-                          : c::literal(describeSite(S, Program.F, Unit));
+         : Unit.isNative()
+             ? c::literal(describeSite(S, Program.F, Unit))
+             : c::call(ViolationMacro, nameViolation(S, Program.F, Unit));
 }
 
 Code Firing::problem(const Twine &Reason) {

@@ -75,8 +75,8 @@ struct Firing {
   /// Value itself.
   Code pass(const Code &Value, clang::QualType Type);
   /// Returns the C string that describes the site's source location in
-  /// violation messages. Returns empty code unless the output is executed (the
-  /// native profile).
+  /// violation messages. With Options::NamesViolations, returns the call that
+  /// reports one. Otherwise returns empty code unless the output is executed.
   Code where();
   /// Returns the loop or function whose state SAVE records and DIFFERS
   /// compares, or null if the automaton records no states (has no SHADOW).

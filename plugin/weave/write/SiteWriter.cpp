@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/SiteWriter.h"
+#include "output/Boilerplate.h"
 #include "support/ModelCode.h"
 #include "weave/Origins.h"
 #include "weave/unit/Instance.h"
@@ -213,8 +214,7 @@ Code SiteWriter::writeByShape(Firing &F, bool IsCall) {
   }
   if (Known->second.empty())
     return Write();
-  return Shape.fill(Known->second,
-                    IsCall || Unit.isNative() ? placeArgument(F.S) : Code(),
+  return Shape.fill(Known->second, IsCall ? placeArgument(F.S) : F.where(),
                     Program, F.Text);
 }
 
@@ -247,7 +247,12 @@ Code SiteWriter::writeCall(Firing &F) {
         (F.S.Before ? "_before_" : "_after_") + Callee->getNameAsString();
   Firing Inside{Program, F.S, G, F.Text};
   Inside.Helper = &Helper;
-  Inside.Where = "where";
+  // Sites can share a helper if it tells them that it has failed. Otherwise the message is in its body.
+  const bool ReturnsFailure = Unit.Opts.NamesViolations && !F.Returned &&
+                              messagesOf(F.S, Unit).size() == 1;
+  Inside.Where = ReturnsFailure ? "(reach_error(), __transver_fails = 1)"
+                 : Unit.Opts.NamesViolations ? ""
+                                             : "where";
   Inside.Shape = F.Shape;
   Inside.Goal = F.Goal;
   const Code Result =
@@ -264,7 +269,14 @@ Code SiteWriter::writeCall(Firing &F) {
     if (const auto &[Text, Ghost] = Pointed[I]; c::contains(Body, Text))
       Helper.add(definePointer(*Ghost, PointerAt(I)),
                  c::quote("&$0", Ghost->Name));
-  if (Body.uses(c::UsesError)) {
+  if (Body.uses(c::UsesError) && ReturnsFailure)
+    return c::check(
+        c::negated(Helper.finish(c::sequence({"int __transver_fails = 0", Body,
+                                              "return __transver_fails"}),
+                                 Unit.Shared, "int")),
+        c::call(ReportMacro,
+                F.Shape ? ShapeHoles::place() : placeArgument(F.S)));
+  if (Body.uses(c::UsesError) && !Unit.Opts.NamesViolations) {
     const HelperPlace Place =
         helperPlace(F.Shape ? ShapeHoles::place() : placeArgument(F.S));
     Helper.add(Place.Parameter, Place.Argument);
@@ -286,6 +298,8 @@ Code SiteWriter::writeCall(Firing &F) {
 Code SiteWriter::placeArgument(const Site &S) const {
   if (Unit.isNative())
     return c::literal(describeSite(S, Program.F, Unit));
+  if (Unit.Opts.NamesViolations)
+    return nameViolation(S, Program.F, Unit);
   if (Unit.Opts.IsReadable)
     return {};
   const PresumedLoc Place =
@@ -294,6 +308,8 @@ Code SiteWriter::placeArgument(const Site &S) const {
 }
 
 SiteWriter::HelperPlace SiteWriter::helperPlace(const Code &Argument) const {
+  if (Unit.Opts.NamesViolations)
+    return {{}, {}, {}, c::error(c::call(ViolationMacro, Argument))};
   const Code Error = Unit.Prims.error("where");
   // The line shows up in a verifier's trace. Only the preprocessed form keeps the lines of the input.
   if (Unit.Opts.IsReadable && !Unit.isNative())

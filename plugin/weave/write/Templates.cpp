@@ -5,6 +5,7 @@
 #include "automaton/CParser.h"
 #include "automaton/print/Print.h"
 #include "support/ast/LValue.h"
+#include "weave/unit/SiteText.h"
 #include "weave/write/Reactions.h"
 
 using namespace clang;
@@ -52,6 +53,11 @@ const Alternative *templateOf(const Site &S, const UnitWeave &Unit) {
       (Unit.isMonitor() && !A.BlockSets.empty()))
     return nullptr;
   const Alternative *Alt = certainAlternative(S);
+  // A template has one placeholder for the violation.
+  if (Alt && Unit.Opts.NamesViolations &&
+      Alt->T->Actions.size() + (Alt->T->To != Transition::Target::State) > 1 &&
+      messagesOf(S, Unit).size() > 1)
+    return nullptr;
   // How a comparison is negated depends on whether an operand can be a NaN.
   if (Alt && Unit.Opts.IsReadable && A.BlockSets.empty() &&
       capturesFloat(S, *Alt))

@@ -10,23 +10,11 @@
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/LineIterator.h"
 #include "llvm/Support/Path.h"
-#include "llvm/Support/Regex.h"
 
 using namespace llvm;
 
 namespace transver {
 namespace {
-
-/// Builds the plugin's `candidate=` option by inserting \p Verb after the
-/// optional location at the start of \p Text. For example, `9: n - i` becomes
-/// `candidate=9: ranking-function n - i`.
-std::string makePluginArg(StringRef Verb, StringRef Text) {
-  SmallVector<StringRef, 4> Parts;
-  Regex("^(([^:?]*:)?[0-9]+:)? *").match(Text, &Parts);
-  return ("candidate=" + Parts[0] + Verb + " " +
-          Text.drop_front(Parts[0].size()))
-      .str();
-}
 
 std::unique_ptr<MemoryBuffer> readOrDiagnose(StringRef Path) {
   auto Text = MemoryBuffer::getFile(Path);
@@ -42,7 +30,7 @@ bool addCandidateOptions(const CheckRequest &Request,
                          std::vector<std::string> &PluginArgs) {
   for (const auto &[Name, Value] : Request.Hints) {
     if (Name != "candidates") {
-      PluginArgs.push_back(makePluginArg(Name, Value));
+      PluginArgs.push_back("candidate=" + spellCandidate(Name, Value));
       continue;
     }
     const std::unique_ptr<MemoryBuffer> Text = readOrDiagnose(Value);
@@ -54,7 +42,8 @@ bool addCandidateOptions(const CheckRequest &Request,
         PluginArgs.push_back(("candidate=" + Line->trim()).str());
     } else if (const std::optional<Witness> W = witnessIn(Value, Request)) {
       for (const Invariant &I : W->Invariants)
-        PluginArgs.push_back(makePluginArg("invariant", asCandidate(I)));
+        PluginArgs.push_back("candidate=" +
+                             spellCandidate("invariant", asCandidate(I)));
     } else {
       return false;
     }

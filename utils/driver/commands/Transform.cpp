@@ -30,6 +30,10 @@ static int transform(const Arguments &Args) {
     PluginArgs.push_back(("bounds=" + Args.get("--bounds", "pass")).str());
   else if (Args.has("--bounds"))
     return fail("--bounds requires '--models yes'");
+  else if (Args.has("--models"))
+    PluginArgs.push_back("models=no");
+  else if (Args.has("--input-size"))
+    PluginArgs.push_back(("input-size=" + Args.get("--input-size")).str());
   std::string Suffix;
   for (const std::string &Name : Names)
     Suffix += "." + Name;

@@ -33,52 +33,12 @@ std::vector<std::string> stringsOf(const Twine &Path) {
   return Strings;
 }
 
-/// Returns a shell-quoted format string that makes the printf command print
-/// exactly \p Text.
-std::string printfFormat(StringRef Text) {
-  std::string Format = "'";
-  raw_string_ostream OS(Format);
-  for (size_t I = 0; I < Text.size(); ++I) {
-    auto C = static_cast<unsigned char>(Text[I]);
-    if (C == '\n')
-      OS << "\\n";
-    else if (C == '%' || C == '\\')
-      OS << C << C;
-    else if (!isPrint(C) || C == '\'' || (C == '-' && I == 0))
-      OS << format("\\%03o", C);
-    else
-      OS << C;
-  }
-  OS << "'";
-  return Format;
-}
-
 /// Returns a shell command that prints \p Text.
 std::string printCommand(StringRef Text) {
   if (Text.size() > 4096 && Text.count(Text[0]) == Text.size())
     return "printf %" + utostr(Text.size()) + "s | tr ' ' " +
            printfFormat(Text.take_front());
   return "printf " + printfFormat(Text);
-}
-
-/// Quotes \p Text as one shell word. Since $(...) strips trailing newlines,
-/// each is appended separately as \p Newline, within double quotes.
-std::string quoteForShell(StringRef Text, StringRef Newline) {
-  if (!Text.empty() && all_of(Text, [](char C) {
-        return isAlnum(C) || StringRef("-_./=:,+@%").contains(C);
-      }))
-    return Text.str();
-  if (!all_of(Text, isPrint)) {
-    StringRef Trimmed = Text.rtrim('\n');
-    std::string Word = "\"$(printf " + printfFormat(Trimmed) + ")";
-    for (size_t I = Trimmed.size(); I < Text.size(); ++I)
-      Word += Newline;
-    return Word + "\"";
-  }
-  std::string Word = "'";
-  for (char C : Text)
-    Word += C == '\'' ? "'\\''" : std::string(1, C);
-  return Word + "'";
 }
 
 } // namespace
@@ -102,15 +62,13 @@ std::optional<ProgramInputs> readProgramInputs(StringRef Dir) {
   return G;
 }
 
-std::string shellWord(StringRef Text) { return quoteForShell(Text, "\n"); }
-
 std::string shellLine(const ProgramInputs &G, StringRef Program) {
   std::string Line;
   // Set if a word ends in a newline, which is written as the shell variable $n.
   bool Newlines = false;
   auto Word = [&](StringRef Text) {
     Newlines |= !Text.empty() && Text.back() == '\n';
-    return quoteForShell(Text, "$n");
+    return shellWord(Text, "$n");
   };
   const bool HasDirectory = !G.Files.empty() || G.NeedsDirectory;
   if (HasDirectory)

@@ -11,6 +11,7 @@
 #ifndef TRANSVER_DRIVER_EXECUTION_PROGRAMINPUTS_H
 #define TRANSVER_DRIVER_EXECUTION_PROGRAMINPUTS_H
 
+#include "shared/Shell.h"
 #include "llvm/ADT/StringRef.h"
 #include <optional>
 #include <string>
@@ -34,9 +35,6 @@ struct ProgramInputs {
 /// Reads the inputs that runtime/fuzz/program/fuzz-input.h has written to \p
 /// Dir.
 std::optional<ProgramInputs> readProgramInputs(llvm::StringRef Dir);
-
-/// Quotes \p Text as one shell word.
-std::string shellWord(llvm::StringRef Text);
 
 /// Returns a shell command that runs \p Program with the inputs \p G. It
 /// creates any files in a new temporary directory.

@@ -26,12 +26,6 @@ bool Arguments::has(StringRef Name) const {
   return false;
 }
 
-std::string OptionInfo::help() const {
-  std::string Text = Help;
-  const size_t At = Text.find("{}");
-  return At == Text.npos ? Text : Text.replace(At, 2, Default);
-}
-
 std::vector<OptionInfo> optionsOf(unsigned Groups) {
   static constexpr std::pair<unsigned, OptionInfo> Table[] = {
 #define PLUGIN_OPTION(W, VALUES, DEFAULT, FOR, HELP)                           \
@@ -66,29 +60,6 @@ void addPluginOptions(OptionGroup Group, const Arguments &Args,
     if (O.IsPluginArg && Args.has(O.Name))
       PluginArgs.push_back(
           (O.Name + 2 + ("=" + (O.Value ? Args.get(O.Name) : "yes"))).str());
-}
-
-void printWrapped(StringRef Head, StringRef Text, unsigned Indent) {
-  constexpr size_t Width = 80;
-  std::string Line = Head.str();
-  SmallVector<StringRef, 32> Words;
-  SplitString(Text, Words);
-  bool IsFirst = true;
-  for (const StringRef Word : Words) {
-    if (IsFirst ? Line.size() > Indent
-                : Line.size() + 1 + Word.size() > Width) {
-      outs() << StringRef(Line).rtrim() << '\n';
-      Line.clear();
-    }
-    Line.resize(Line.size() > Indent ? Line.size() + 1 : Indent, ' ');
-    Line += Word;
-    IsFirst = false;
-  }
-  outs() << Line << '\n';
-}
-
-void printHelpRow(StringRef Term, StringRef Description) {
-  printWrapped(("  " + Term + "  ").str(), Description, /*Indent=*/24);
 }
 
 void printOptionHelp(ArrayRef<OptionInfo> Options) {

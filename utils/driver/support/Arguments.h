@@ -11,6 +11,7 @@
 #define TRANSVER_DRIVER_SUPPORT_ARGUMENTS_H
 
 #include "driver/support/Request.h"
+#include "shared/OptionInfo.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 #include "llvm/ADT/Twine.h"
@@ -19,36 +20,6 @@
 #include <vector>
 
 namespace transver {
-
-/// The command, or class of commands, that accepts an option.
-enum OptionGroup : unsigned {
-  ForPlugin = 0, ///< A plugin option that no command lists in its help.
-  ForTransform = 1 << 0,
-  ForCheck = 1 << 1,
-  ForTasks = 1 << 2,
-  ForReduce = 1 << 3,
-  ForCondition = 1 << 4,
-  ForChain = 1 << 5,
-  ForDumpCFA = 1 << 6,
-  ForAutomata = 1 << 7,
-  ForCC = 1 << 8, ///< The compiler wrapper transver-cc.
-  ForHarness = 1 << 9,
-  ForHangs = 1 << 10,
-  ForWeaving = 1 << 11, ///< Commands that transform a program.
-  ForProgram = 1 << 12  ///< Commands that read a program and accept `-p`.
-};
-
-/// An option that a command takes: a row of shared/Options.def.
-struct OptionInfo {
-  const char *Name; ///< The option's name, including the leading dashes.
-  /// The value's name in the help, or null if the option takes no value.
-  const char *Value;
-  const char *Help;
-  const char *Default = ""; ///< The default value, which replaces `{}` in Help.
-  bool IsPluginArg = false; ///< The option is passed to the plugin unchanged.
-
-  std::string help() const;
-};
 
 // Constants for the options that code refers to: EntryOption, PartOption, ...
 #define OPTION(NAME, W, VALUES, FOR, HELP)                                     \
@@ -59,12 +30,6 @@ struct OptionInfo {
 
 /// Returns the options of the OptionGroup mask \p Groups, ordered by group.
 std::vector<OptionInfo> optionsOf(unsigned Groups);
-
-/// Prints \p Head, and \p Text wrapped between the columns \p Indent and 80.
-void printWrapped(llvm::StringRef Head, llvm::StringRef Text, unsigned Indent);
-
-/// Prints one entry of a list in the help.
-void printHelpRow(llvm::StringRef Term, llvm::StringRef Description);
 
 /// Prints an entry for each of \p Options.
 void printOptionHelp(llvm::ArrayRef<OptionInfo> Options);

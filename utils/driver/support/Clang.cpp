@@ -71,11 +71,12 @@ bool findPlugin(std::string &Path) {
 std::vector<std::string> withDefaults(std::vector<std::string> PluginArgs,
                                       OutputReader Reader) {
   static const std::vector<StringRef> ForUser = {"verify=auto", "form=auto",
-                                                 "warnings=yes",
-                                                 "program=auto"},
+                                                 "warnings=yes", "program=auto",
+                                                 "standalone=yes"},
                                       ForEngine = {
                                           "verify=no", "form=preprocessed",
-                                          "warnings=no", "program=whole"};
+                                          "warnings=no", "program=whole",
+                                          "standalone=no"};
   for (const StringRef Default :
        Reader == OutputReader::User ? ForUser : ForEngine)
     if (none_of(PluginArgs, [&](StringRef Arg) {

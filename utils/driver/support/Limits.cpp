@@ -23,18 +23,6 @@ bool parseSeconds(StringRef Text, double &Seconds) {
   return true;
 }
 
-bool parseBytes(StringRef Text, uint64_t &Bytes) {
-  Text.consume_back("B");
-  unsigned Shift = Text.consume_back("G")   ? 30
-                   : Text.consume_back("M") ? 20
-                   : Text.consume_back("K") ? 10
-                                            : 0;
-  if (Text.getAsInteger(10, Bytes) || Bytes == 0 || Bytes > (1ull << 32))
-    return Shift == 0 && Bytes != 0 && !Text.getAsInteger(10, Bytes);
-  Bytes <<= Shift;
-  return true;
-}
-
 std::string seconds(double Value) {
   std::string Text;
   raw_string_ostream(Text) << format("%.2f", Value) << " s";

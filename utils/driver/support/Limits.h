@@ -6,15 +6,13 @@
 
 #include "driver/support/Process.h"
 #include "driver/support/Request.h"
+#include "shared/OptionInfo.h"
 
 namespace transver {
 
 /// Parses "10s", "2m", "1h" or a number of seconds. Returns false if \p Text is
 /// malformed, not positive, or unreasonably large.
 bool parseSeconds(llvm::StringRef Text, double &Seconds);
-
-/// Parses "2G", "500M" or a number of bytes. Returns false on error.
-bool parseBytes(llvm::StringRef Text, uint64_t &Bytes);
 
 /// Returns the time \p Seconds from now.
 inline Clock::time_point after(double Seconds) {

@@ -3,7 +3,7 @@
 
 #include "driver/support/Property.h"
 #include "automaton/Embedded.h"
-#include "automaton/Parser.h"
+#include "automaton/PropertyFinder.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Request.h"
 #include "driver/support/StringUtils.h"
@@ -11,7 +11,6 @@
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/Twine.h"
-#include "llvm/Support/Regex.h"
 
 using namespace llvm;
 
@@ -42,151 +41,17 @@ std::string aboutProperty(StringRef Text) {
   return StringRef(About).trim().str();
 }
 
-/// Returns true if \p Formula matches an automaton's PROPERTY string \p Text.
-/// If \p Text contains FUNCTION_NAME, adds the matching `function=` to \p
-/// Options.
-static bool means(StringRef Text, StringRef Formula,
-                  std::vector<std::string> &Options) {
-  constexpr StringRef Placeholder = "FUNCTION_NAME";
-  size_t At = Text.find(Placeholder);
-  if (At == StringRef::npos)
-    return Text == Formula;
-  StringRef After = Text.substr(At + Placeholder.size());
-  if (Formula.size() <= At + After.size() ||
-      Formula.substr(0, At) != Text.substr(0, At) ||
-      Formula.substr(Formula.size() - After.size()) != After)
-    return false;
-  StringRef Name = Formula.substr(At, Formula.size() - After.size() - At);
-  if (!llvm::all_of(Name, [](char C) { return isAlnum(C) || C == '_'; }))
-    return false;
-  Options.push_back(("function=" + Name).str());
-  return true;
-}
-
-/// Returns the name of the property whose automaton has a PROPERTY declaration
-/// that matches \p Formula, or an empty string if there is none.
-static std::string propertyOfFormula(std::string Formula,
-                                     std::vector<std::string> &Options) {
-  // Treat the Test-Comp goal of covering a call as the reachability property
-  // for that call.
-  SmallVector<StringRef, 2> Groups;
-  if (Regex("^COVEREDGES\\(@CALL\\((.*)\\)\\)$").match(Formula, &Groups))
-    Formula = ("G!call(" + Groups[1] + "())").str();
-  for (const std::string &Name : allProperties()) {
-    SourceText Text;
-    Text.Buffers.push_back(propertyText(Name));
-    if (!Text.Buffers.back())
-      continue;
-    ParsedAutomata Parsed = parseAutomata(Text);
-    // Skip properties that combine several formulas.
-    if (llvm::any_of(Parsed.Automata, [&](const Automaton &A) {
-          return !A.Property.empty() &&
-                 A.Property != Parsed.Automata.front().Property;
-        }))
-      continue;
-    for (const Automaton &A : Parsed.Automata)
-      if (!A.Property.empty() &&
-          means(withoutBlanks(A.Property), Formula, Options))
-        return Name;
-  }
-  return "";
-}
-
-/// The formulas of a property's automata, sorted, without blanks.
-static std::vector<std::string> formulasNamed(StringRef Name) {
-  std::vector<std::string> Formulas;
-  SourceText Text;
-  Text.Buffers.push_back(propertyText(Name));
-  if (!Text.Buffers.back())
-    return Formulas;
-  ParsedAutomata Parsed = parseAutomata(Text);
-  for (const Automaton &A : Parsed.Automata)
-    Formulas.push_back(withoutBlanks(A.Property));
-  llvm::sort(Formulas);
-  Formulas.erase(std::unique(Formulas.begin(), Formulas.end()), Formulas.end());
-  return Formulas;
-}
-
 std::vector<std::string> partsOfProperty(StringRef Name) {
-  std::vector<std::string> Parts, Unused;
-  for (const std::string &Formula : formulasNamed(Name)) {
-    std::string Part = propertyOfFormula(Formula, Unused);
-    if (Part.empty())
-      return {Name.str()};
-    Parts.push_back(std::move(Part));
-  }
-  return Parts.size() > 1 ? Parts : std::vector<std::string>{Name.str()};
-}
-
-/// Returns the property whose automata declare exactly \p Formulas, or an empty
-/// string.
-static std::string propertyOfFormulas(std::vector<std::string> Formulas) {
-  for (std::string &Formula : Formulas)
-    Formula = withoutBlanks(Formula);
-  llvm::sort(Formulas);
-  for (const std::string &Name : allProperties())
-    if (formulasNamed(Name) == Formulas)
-      return Name;
-  return "";
-}
-
-/// Reads an SV-COMP property file. Each line is empty, a `//` comment, `CHECK(
-/// init(main()), LTL(G ! overflow) )`, or the same with COVER and FQL.
-static bool readPropertyFile(StringRef Path, std::vector<std::string> &Names,
-                             std::vector<std::string> &Options) {
-  auto Buffer = MemoryBuffer::getFile(Path);
-  if (!Buffer)
-    return reportFailure("cannot read '" + Path +
-                         "': " + Buffer.getError().message());
-  Regex Check("^(CHECK|COVER)\\(init\\([A-Za-z_0-9]+\\(\\)\\),"
-              "(LTL|FQL)\\((.*)\\)\\)$");
-  SmallVector<StringRef, 4> Lines;
-  (*Buffer)->getBuffer().split(Lines, '\n');
-  size_t Before = Names.size();
-  std::vector<std::string> Formulas;
-  unsigned Number = 0;
-  for (StringRef Line : Lines) {
-    ++Number;
-    Line = Line.split("//").first.trim();
-    if (Line.empty())
-      continue;
-    SmallVector<StringRef, 4> Groups;
-    std::string Dense = withoutBlanks(Line);
-    if (!Check.match(Dense, &Groups) ||
-        (Groups[1] == "CHECK") != (Groups[2] == "LTL"))
-      return reportFailure(
-          Path + ":" + Twine(Number) +
-          ": expected 'CHECK( init(main()), LTL(...) )' or 'COVER( "
-          "init(main()), FQL(...) )'");
-    Formulas.push_back(Groups[3].str());
-    std::string Name = propertyOfFormula(Groups[3].str(), Options);
-    if (Name.empty()) {
-      StringRef Formula =
-          Line.substr(Line.find(Groups[2])).drop_front(3).ltrim().drop_front();
-      Formula = Formula.rtrim().drop_back().rtrim().drop_back().trim();
-      return reportFailure(Path + ":" + Twine(Number) +
-                           ": no property matches the formula '" + Formula +
-                           "'");
-    }
-    if (!is_contained(Names, Name))
-      Names.push_back(Name);
-  }
-  if (Names.size() == Before)
-    return reportFailure(Path + ": the file has no CHECK(...)");
-  // Several formulas together may form one property.
-  std::string Together =
-      Formulas.size() > 1 ? propertyOfFormulas(Formulas) : std::string();
-  if (!Together.empty()) {
-    Names.resize(Before);
-    Names.push_back(Together);
-  }
-  return true;
+  return PropertyFinder{automataDirectories(DriverPath)}.partsOf(Name);
 }
 
 bool resolveProperty(StringRef Given, std::vector<std::string> &Names,
                      std::vector<std::string> &Options) {
-  if (sys::path::extension(Given) == ".prp")
-    return readPropertyFile(Given, Names, Options);
+  if (sys::path::extension(Given) == ".prp") {
+    Error E = PropertyFinder{automataDirectories(DriverPath)}.readFile(
+        Given, Names, Options);
+    return !E || reportFailure(toString(std::move(E)));
+  }
   std::vector<std::string> Known = allProperties();
   if (!is_contained(Known, Given)) {
     std::string Hint = didYouMean(Given, Known);

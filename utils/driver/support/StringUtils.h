@@ -4,6 +4,7 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_STRINGUTILS_H
 #define TRANSVER_DRIVER_SUPPORT_STRINGUTILS_H
 
+#include "automaton/PropertyFinder.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/JSON.h"
 #include <map>
@@ -70,13 +71,6 @@ inline std::string abbreviateList(llvm::ArrayRef<std::string> Items) {
          (Shown < Items.size()
               ? " and " + llvm::utostr(Items.size() - Shown) + " more"
               : "");
-}
-
-/// Returns \p Text with all white space removed.
-inline std::string withoutBlanks(llvm::StringRef Text) {
-  std::string Result = Text.str();
-  llvm::erase_if(Result, llvm::isSpace);
-  return Result;
 }
 
 } // namespace transver

@@ -1,0 +1,127 @@
+//===- Boilerplate.cpp - What makes a violation fail in any verifier ------===//
+// SPDX-License-Identifier: Apache-2.0
+
+#include "output/Boilerplate.h"
+#include "shared/code/Unroll.h"
+#include "support/Compat.h"
+#include "support/Types.h"
+#include "support/source/Prologue.h"
+#include "clang/Basic/TargetInfo.h"
+#include "clang/Lex/Lexer.h"
+#include <set>
+
+using namespace clang;
+
+namespace transver {
+
+/// CBMC gives a variable with this prefix its initial value even under `--nondet-static`.
+constexpr const char *HasFailed = "__CPROVER_transver_failed";
+/// Eva prints the arguments of a function with this prefix.
+constexpr const char *ShowInEva = "Frama_C_show_each_violation";
+
+static Code defineReachError(const ASTContext &Context) {
+  const FunctionDecl *Own = functionNamed("reach_error", Context),
+                     *Fail = functionNamed("__assert_fail", Context);
+  const bool HasResult =
+      Own && !Own->hasBody() && Own->getReturnType()->isIntegerType();
+  const Code Result =
+      HasResult ? typeName(Own->getReturnType(), Context) : "void";
+  const Code Line = Fail && Fail->getNumParams() == 4
+                        ? typeName(Fail->getParamDecl(2)->getType(), Context)
+                        : "unsigned";
+  return c::quote(
+      "extern void __assert_fail(const char *, const char *, $0, const char "
+      "*)$1; extern $2 reach_error(void); "
+      "__attribute__((weak)) int $3;\n"
+      "__attribute__((weak)) $2 reach_error(void) { $3 = 1; /*@ check "
+      "violation: \\false; */ "
+      "__assert_fail(\"reach_error\", __FILE__, 0, \"\");$4 }\n",
+      // Other C libraries lack the function, and a program with its own reach_error must still link.
+      Line,
+      Context.getTargetInfo().getTriple().isOSLinux()
+          ? ""
+          : " __attribute__((weak))",
+      Result, HasFailed, HasResult ? " return 0;" : "");
+}
+
+std::string writeBoilerplate(StringRef Text, const ASTContext &Context,
+                             bool DefinesError, bool MayUseMacros) {
+  Codes Lines;
+  if (DefinesError && Text.contains("reach_error"))
+    Lines.push_back(defineReachError(Context));
+  if (!MayUseMacros)
+    return c::paste(Lines).str();
+  const auto Uses = [&](StringRef Macro) {
+    return Text.contains((Macro + "(\"").str());
+  };
+  if (Uses(ViolationMacro) || Uses(ReportMacro))
+    // The input may be an output of ours.
+    Lines.push_back(
+        c::quote(functionNamed(ShowInEva, Context)
+                     ? "static void $0(const char *);\n"
+                     : "static void $0(const char *why) { (void)why; }\n",
+                 ShowInEva));
+  for (const auto &[Macro, Call] :
+       {std::pair(ViolationMacro, "reach_error(), "),
+        std::pair(ReportMacro, "")})
+    if (Uses(Macro))
+      Lines.push_back(c::quote("#define $0(why) ($1(why), $2$3 ? "
+                               "__assert_fail(why, \"\", 0, \"\") : (void)0)\n",
+                               Macro, ShowInEva, Call, HasFailed));
+  for (const auto &[Macro, Body] : c::unrollingMacros(Text))
+    Lines.push_back(c::quote("#define $0 $1\n", Macro, Body));
+  return c::paste(Lines).str();
+}
+
+std::string hideGhostsFromContracts(const std::string &Text,
+                                    const LangOptions &Language) {
+  Lexer Raw(SourceLocation(), Language, Text.data(), Text.data(),
+            Text.data() + Text.size());
+  std::set<StringRef> Ghosts;
+  Token Tok, Next;
+  int Depth = 0;
+  for (Raw.LexFromRawLexer(Next); Next.isNot(tok::eof);) {
+    Tok = Next;
+    Raw.LexFromRawLexer(Next);
+    Depth += Tok.isOneOf(tok::l_paren, tok::l_brace) -
+             Tok.isOneOf(tok::r_paren, tok::r_brace);
+    if (!Depth && Tok.is(tok::raw_identifier) &&
+        Next.isOneOf(tok::equal, tok::comma, tok::semi, tok::l_square) &&
+        compat::startsWith(Tok.getRawIdentifier(), "__transver_"))
+      Ghosts.insert(Tok.getRawIdentifier());
+  }
+  // The prefix keeps the initial value, and dynamic frames ignore the suffix.
+  Codes Lines;
+  for (const StringRef Name : Ghosts)
+    Lines.push_back(c::quote("#define $0 __CPROVER$0$$object\n", Name));
+  return Lines.empty()
+             ? ""
+             : c::quote("#ifdef __CPROVER__\n$0#endif\n", c::paste(Lines))
+                   .str();
+}
+
+/// Replaces the first line of \p Text that consists of \p Line.
+static void replaceLine(std::string &Text, StringRef Line, StringRef New) {
+  const size_t At = StringRef(Text).find(Line);
+  if (At == StringRef::npos || (At && Text[At - 1] != '\n'))
+    return;
+  const StringRef Rest = StringRef(Text).substr(At + Line.size()).ltrim('\r');
+  if (compat::startsWith(Rest, "\n"))
+    Text.replace(At, Rest.data() + 1 - &Text[At], New.str());
+}
+
+void insertBoilerplate(std::string &Text, StringRef Definitions) {
+  if (Definitions.contains("reach_error(void) {"))
+    replaceLine(Text, "extern void reach_error(void);", "");
+  replaceLine(Text, MacroPlaceholders, "");
+  // CBMC would go on after the assertion, and report what the program never does.
+  if (const size_t At = Text.find(AssertionMarker); At != Text.npos)
+    Text.replace(
+        At, strlen(AssertionMarker),
+        "#define __assert_fail(...) (__assert_fail(__VA_ARGS__), abort())");
+  const size_t Begin = Text.find("/* begin of TransVer's support code */");
+  Text.insert(Begin == Text.npos ? 0 : Text.find('\n', Begin) + 1,
+              Definitions.str());
+}
+
+} // namespace transver

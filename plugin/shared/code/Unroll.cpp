@@ -1,0 +1,64 @@
+//===- Unroll.cpp - Helpers without loops ---------------------------------===//
+// SPDX-License-Identifier: Apache-2.0
+
+#include "shared/code/Unroll.h"
+#include "llvm/ADT/Twine.h"
+#include "llvm/Support/Regex.h"
+
+using namespace llvm;
+
+namespace transver::c {
+
+/// Returns the statement with which \p Text starts. It has no `else`.
+static StringRef firstStatement(StringRef Text) {
+  int Depth = 0;
+  for (size_t I = 0; I < Text.size(); ++I) {
+    Depth +=
+        (Text[I] == '(' || Text[I] == '{') - (Text[I] == ')' || Text[I] == '}');
+    if (!Depth && (Text[I] == ';' || Text[I] == '}'))
+      return Text.take_front(I + 1);
+  }
+  return Text;
+}
+
+Code unroll(const Code &Text, uint64_t Max) {
+  if (Max > MaxUnrolled)
+    return Text;
+  unsigned Copies = 4;
+  while (Copies < Max)
+    Copies *= 4;
+  static const Regex Head(
+      "for \\((i[0-9]*) = 0; i[0-9]* < ([^;]*); i[0-9]*\\+\\+\\) ");
+  std::string Result = Text.str();
+  for (SmallVector<StringRef, 3> Parts; Head.match(Result, &Parts);) {
+    const size_t Begin = Parts[0].data() - Result.data();
+    const StringRef Body =
+        firstStatement(StringRef(Result).substr(Begin + Parts[0].size()));
+    Result.replace(Begin, Parts[0].size() + Body.size(),
+                   ("__transver_for" + Twine(Copies) + "(" + Parts[1] + ", " +
+                    Parts[2] + ", " + Body + ")")
+                       .str());
+  }
+  return statements("$0", Result);
+}
+
+std::vector<std::pair<std::string, std::string>>
+unrollingMacros(StringRef Text) {
+  std::vector<std::pair<std::string, std::string>> Macros;
+  if (!Text.contains("__transver_for"))
+    return Macros;
+  std::string Steps = "if (i < (n)) { __VA_ARGS__ } i++;";
+  for (unsigned Copies = 4; Copies <= MaxUnrolled; Copies *= 4) {
+    Steps = "__transver_x4(" + Steps + ")";
+    if (const std::string Name =
+            "__transver_for" + std::to_string(Copies) + "(";
+        Text.contains(Name))
+      Macros.push_back({Name + "i, n, ...)", "{ i = 0; " + Steps + " }"});
+  }
+  if (!Macros.empty())
+    Macros.push_back({"__transver_x4(...)",
+                      "__VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__"});
+  return Macros;
+}
+
+} // namespace transver::c
