@@ -5,6 +5,15 @@
 /* Linux's limit for the length of one argument. */
 enum { max_length = 131071 };
 
+#ifdef __MODEL_IS_COMPANION
+void *__model_any_pages(size_t size);
+static char *any_string(void) {
+  const size_t length = (size_t)__model_within(0, max_length);
+  char *text = __model_any_pages(length + 1);
+  text[length] = 0;
+  return text;
+}
+#else
 static char none[1]; /* used if allocation fails */
 static char *any_string(void) {
   const size_t length = (size_t)__model_within(0, max_length);
@@ -15,6 +24,7 @@ static char *any_string(void) {
   text[length] = 0;
   return text;
 }
+#endif
 #ifdef __MODEL_RUNS
 static void record_arguments(char **argv, int count) {
   for (int i = 1; i < count; i++)
@@ -58,9 +68,16 @@ int __model_arguments(void) {
   BEYOND_UNWINDING(count > independent, more_than_6_arguments);
 #endif
   all[i++] = any_string();
+#ifdef __MODEL_IS_COMPANION /* keeps the index constant */
+#define APPEND(text) \
+  if (i < count)     \
+    all[i] = text;   \
+  i++;
+#else
 #define APPEND(text) \
   if (i < count)     \
     all[i++] = text;
+#endif
   APPEND(any_string())
   APPEND(any_string())
   APPEND(any_string())

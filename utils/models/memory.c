@@ -5,7 +5,9 @@
 #include <stdlib.h>
 
 void *__model_block(size_t size) { return (malloc)(size); }
+#ifndef __MODEL_IS_COMPANION /* plugin/passes/link/companion.c has one that never fails */
 void *__model_pages(size_t size) { return (calloc)(size, 1); }
+#endif
 
 /* Allocates an array of arbitrary length and contents with elements of SIZE bytes. The last
  * element is zero, so that a character array is a string. */

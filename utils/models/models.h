@@ -163,6 +163,27 @@ static __inline__ void __model_bytes(void *to, size_t size) {
   }
 }
 
+/* Havocs SIZE bytes, which is at most MAX. CBMC handles a write of unknown size badly, but MAX is
+ * usually a small constant. */
+#ifdef __MODEL_IS_COMPANION
+static __inline__ void __model_up_to_8(char *to, size_t i, size_t size, size_t max) {
+  EIGHT_TIMES(if (i < max && i < size) to[i] = __VERIFIER_nondet_char(); i++;)
+}
+static __inline__ void __model_up_to_64(char *to, size_t i, size_t size, size_t max) {
+  EIGHT_TIMES(if (i < max) __model_up_to_8(to, i, size, max); i += 8;)
+}
+static __inline__ void __model_some_bytes(void *to, size_t size, size_t max) {
+  size_t i = 0;
+  if (max > 512) {
+    __model_bytes(to, size);
+    return;
+  }
+  EIGHT_TIMES(if (i < max) __model_up_to_64(to, i, size, max); i += 64;)
+}
+#else
+#define __model_some_bytes(to, size, max) __model_bytes(to, size)
+#endif
+
 /* Models a read of SIZE bytes at FROM. Memory-safety checks need only the first and last byte. */
 static __inline__ void __model_reads(const void *from, size_t size) {
   if (size)
@@ -324,7 +345,7 @@ static __inline__ long __model_take(void *to, size_t size) {
   if (got) /* A result of 0 means end of file, which consumes no input. */
     __model_took();
   if (got > 0)
-    __model_bytes(to, (size_t)got);
+    __model_some_bytes(to, (size_t)got, size);
   return got;
 }
 
@@ -336,7 +357,7 @@ static __inline__ long __model_take(void *to, size_t size) {
 /* Writes an arbitrary string of less than SIZE characters to TO and returns its length. */
 static __inline__ size_t __model_text(char *to, size_t size) {
   const size_t length = (size_t)__model_within(0, (long)size - 1);
-  __model_bytes(to, length);
+  __model_some_bytes(to, length, size);
   to[length] = 0;
   return length;
 }

@@ -61,6 +61,8 @@ static FILE *open_stream(const char *name, const char *mode) {
   struct stream *s = opened < max_streams ? &files[opened++] : __model_pages(sizeof *s);
   if (!s)
     return __model_nothing();
+#elif defined __MODEL_IS_COMPANION /* an unknown index into `files` would be slow */
+  struct stream *s = __model_pages(sizeof *s);
 #else
   BEYOND_UNWINDING(opened >= max_streams, more_than_64_streams);
   struct stream *s = &files[opened++ % max_streams];
@@ -155,14 +157,13 @@ static int get(struct stream *s) {
   return c;
 }
 
-/* Reads up to SIZE bytes, ignoring pushed-back bytes, and returns their number. */
-static size_t read_new(struct stream *s, char *to, size_t size) {
+/* Reads up to WANTED bytes, ignoring pushed-back bytes, and returns their number. */
+static size_t read_new(struct stream *s, char *to, size_t wanted) {
   const size_t available = (size_t)remaining(s);
-  if (size > available) {
-    size = available;
+  const size_t size = wanted > available ? available : wanted;
+  if (wanted > available)
     end(s);
-  }
-  __model_bytes(to, size);
+  __model_some_bytes(to, size, wanted);
   if (size)
     __model_took();
   (void)READS(to, KEY(s), (long)size);
@@ -374,7 +375,7 @@ static char *read_line(char *to, int size, struct stream *s) {
     /* This test always fails. It shows the range of `count` to intraprocedural analyses. */
     if (count < 1 || count > max)
       return 0;
-    __model_bytes(to, (size_t)count);
+    __model_some_bytes(to, (size_t)count, (size_t)size - 1);
     s->at += count;
     if (count < max) /* only a newline stops the read early */
       to[count - 1] = '\n';

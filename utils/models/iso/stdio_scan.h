@@ -91,7 +91,7 @@ void __model_scan_letters(void *to, long width, int is_string) {
   const size_t size = character_count(width, is_string);
   if (is_string)
     ((char *)to)[size] = 0;
-  __model_bytes(to, size);
+  __model_some_bytes(to, size, width ? (size_t)width : is_string ? (size_t)-1 : 1);
 }
 /* Scans wide characters, or allocates the result for `%m`. Returns false if allocation fails. */
 static _Bool scan_block(void *to, _Bool allocates, size_t character_size, long width,

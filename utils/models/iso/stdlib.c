@@ -179,11 +179,14 @@ static void step(struct number *n, const char *s, size_t i) {
   }
   n->has_digits = 1;
   n->length = i + 1;
-  const unsigned long long max = n->max + (n->is_signed && n->is_negative);
-  if (n->value > (max - (unsigned)d) / (unsigned)n->base)
+  /* With a constant base, a verifier folds these divisions. */
+  const unsigned base = (unsigned)n->base, extra = n->is_signed && n->is_negative;
+  if (n->value > n->max / base + extra ||
+      (n->value >= n->max / base &&
+       (n->value - n->max / base) * base + (unsigned)d > n->max % base + extra))
     n->is_large = 1;
   else
-    n->value = n->value * (unsigned)n->base + (unsigned)d;
+    n->value = n->value * base + (unsigned)d;
 }
 
 #define STEPS_8(i)                                                                                \

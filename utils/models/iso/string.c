@@ -213,9 +213,15 @@ char *strrchr(const char *s, int c) {
       return (char *)last;
   }
 }
+/* Shows memory-safety checks that all of S is read. They do not see into a companion. */
+#ifdef __MODEL_IS_COMPANION
+#define READS_ALL(s) ((void)0)
+#else
+#define READS_ALL(s) (void)length(s)
+#endif
 static size_t span(const char *s, const char *set, _Bool inside) {
   size_t n = 0;
-  (void)length(set);
+  READS_ALL(set);
   while (s[n] && (*__model_find(set, s[n]) != 0) == inside)
     n++;
   return n;
@@ -227,7 +233,7 @@ char *strpbrk(const char *s, const char *set) {
   return *s ? (char *)s : 0;
 }
 char *strstr(const char *s, const char *word) {
-  (void)length(word);
+  READS_ALL(word);
   for (;; s++) {
     size_t i = 0;
     while (word[i] && s[i] == word[i])
