@@ -14,7 +14,7 @@
 
 #include "frontend/LoadAutomata.h"
 #include "frontend/Units.h"
-#include "output/FirstComment.h"
+#include "output/readable/FirstComment.h"
 #include "output/readable/SourceRecord.h"
 #include "shared/Reported.h"
 #include "support/source/Printer.h"

@@ -81,15 +81,14 @@ static std::string generateEntryPoint(Functions Called,
                                       EntryPoint &Start) {
   const size_t Wanted = Called.size();
   const InputUsage Usage(Called);
-  const bool IsChosen = !Opts.Entry.empty();
+  const bool IsHarness = !Opts.Entry.empty() && Called[0]->param_empty();
   if (Opts.Question.ChecksExit && !Opts.Question.OverApproximates)
     Opts.LastCalls =
-        IsChosen ? Called : findSelfContained(Called, Usage, Context);
+        IsHarness ? Called : findSelfContained(Called, Usage, Context);
   // An external name of the unit makes it unique in the program.
   const std::string Name =
       "__transver_entry_" + Called.front()->getNameAsString();
-  const std::string Text =
-      emitEntryPoint(Name, Called, Usage, Opts.LastCalls, IsChosen);
+  const std::string Text = emitEntryPoint(Name, Called, Usage, Opts.LastCalls);
   if (Called.empty())
     return "";
   Start.Function = Name;
@@ -125,6 +124,7 @@ static std::vector<std::string> companionMacros(ASTContext &Context,
 bool Job::addCompanion() {
   // An earlier job on this input may have set them.
   Opts.Unmodeled.clear();
+  Opts.Replaced.clear();
   Opts.LastCalls.clear();
   const bool NeedsModels = Opts.Models.empty();
   std::string Nearest, EntryText;
@@ -142,7 +142,8 @@ bool Job::addCompanion() {
             *Main, Start.Function = "__transver_main", "main");
     } else if (const Functions Called =
                    Main ? Functions{Main} : findExternalFunctions(*Context);
-               !Called.empty()) {
+               // A proof project has harnesses of its own.
+               !Called.empty() && (Main || !Opts.HasContracts)) {
       EntryText = generateEntryPoint(Called, *Context, Input, Opts, Start);
     }
     Use.emplace(*Context);
@@ -161,10 +162,16 @@ bool Job::addCompanion() {
   ModelLibrary Library(
       Directory, Without, /*OnlyHelpers=*/false,
       [&](StringRef Path) { return loadModel(CI, Directory, Macros, Path); });
-  if (std::string Reason; !Macros.empty() && !Library.open(Reason))
+  if (std::string Reason;
+      (NeedsModels || !Macros.empty()) && !Library.open(Reason))
     return fail(Reason);
   Companion =
       writeCompanion(*Context, *Use, Library, EntryText, Opts.Unmodeled);
+  if (NeedsModels && Opts.Others != OtherUnits::None &&
+      (!Main || hasOtherUnits(*Context)))
+    for (const FunctionDecl *F : findExternalFunctions(*Context))
+      if (Library.mayHave(F->getName()))
+        Opts.Replaced.push_back(F);
   if (!Companion.empty())
     Companion = undefineMacrosIn(Companion, CI.getPreprocessor()) + Companion;
   return true;
@@ -193,6 +200,8 @@ bool Job::completeTask() {
     return HasReturns ? llvm::join(llvm::split(Text, '\n'), "\r\n")
                       : Text.str();
   };
+  if (Opts.mayUseMacros() && Opts.HasContracts)
+    Boilerplate += exemptHelpersFromChecks(New.Text, CI.getLangOpts());
   insertBoilerplate(New.Text, Lines(Boilerplate));
   std::string Comment;
   compat::runOnThread(StackBytes, [&] {

@@ -15,27 +15,38 @@ using namespace clang;
 namespace transver {
 
 /// CBMC gives a variable with this prefix its initial value even under `--nondet-static`.
-constexpr const char *HasFailed = "__CPROVER_transver_failed";
+constexpr const char *HasFailed = "__CPROVER_has_violated";
 /// Eva prints the arguments of a function with this prefix.
 constexpr const char *ShowInEva = "Frama_C_show_each_violation";
 
-static Code defineReachError(const ASTContext &Context) {
+/// Returns true if \p Text admits a `reach_error` that returns `int`. Among C files,
+/// CBMC prefers a strong definition to a weak one only if their types differ.
+static bool admitsResult(StringRef Text) {
+  constexpr StringRef Line = "\nextern void reach_error(void);\n";
+  return Text.count("void reach_error(") ==
+             Text.contains(Line) + compat::startsWith(Text, Line.substr(1)) &&
+         !Text.contains(": reach_error(") && !Text.contains("? reach_error(");
+}
+
+static Code defineReachError(StringRef Text, const ASTContext &Context) {
   const FunctionDecl *Own = functionNamed("reach_error", Context),
                      *Fail = functionNamed("__assert_fail", Context);
-  const bool HasResult =
+  const bool IsOwnType =
       Own && !Own->hasBody() && Own->getReturnType()->isIntegerType();
-  const Code Result =
-      HasResult ? typeName(Own->getReturnType(), Context) : "void";
+  const bool HasResult = IsOwnType || (!Own && admitsResult(Text));
+  const Code Result = IsOwnType   ? typeName(Own->getReturnType(), Context)
+                      : HasResult ? "int"
+                                  : "void";
   const Code Line = Fail && Fail->getNumParams() == 4
                         ? typeName(Fail->getParamDecl(2)->getType(), Context)
                         : "unsigned";
   return c::quote(
       "extern void __assert_fail(const char *, const char *, $0, const char "
-      "*)$1; extern $2 reach_error(void); "
+      "*)$1;\nextern $2 reach_error(void); "
       "__attribute__((weak)) int $3;\n"
       "__attribute__((weak)) $2 reach_error(void) { $3 = 1; /*@ check "
       "violation: \\false; */ "
-      "__assert_fail(\"reach_error\", __FILE__, 0, \"\");$4 }\n",
+      "__assert_fail(\"reach_error\", \"\", 0, \"\");$4 }\n",
       // Other C libraries lack the function, and a program with its own reach_error must still link.
       Line,
       Context.getTargetInfo().getTriple().isOSLinux()
@@ -48,7 +59,7 @@ std::string writeBoilerplate(StringRef Text, const ASTContext &Context,
                              bool DefinesError, bool MayUseMacros) {
   Codes Lines;
   if (DefinesError && Text.contains("reach_error"))
-    Lines.push_back(defineReachError(Context));
+    Lines.push_back(defineReachError(Text, Context));
   if (!MayUseMacros)
     return c::paste(Lines).str();
   const auto Uses = [&](StringRef Macro) {
@@ -98,6 +109,52 @@ std::string hideGhostsFromContracts(const std::string &Text,
              ? ""
              : c::quote("#ifdef __CPROVER__\n$0#endif\n", c::paste(Lines))
                    .str();
+}
+
+std::string exemptHelpersFromChecks(std::string &Text,
+                                    const LangOptions &Language) {
+  Lexer Raw(SourceLocation(), Language, Text.data(), Text.data(),
+            Text.data() + Text.size());
+  Token Tok;
+  const auto Skip = [&](tok::TokenKind Open, tok::TokenKind Close) {
+    for (int Depth = 1; Depth && Tok.isNot(tok::eof);) {
+      Raw.LexFromRawLexer(Tok);
+      Depth += Tok.is(Open) - Tok.is(Close);
+    }
+  };
+  const auto Takes = [&](tok::TokenKind Kind) {
+    Raw.LexFromRawLexer(Tok);
+    return Tok.is(Kind);
+  };
+  std::string Result;
+  const char *Copied = Text.data();
+  const auto Insert = [&](const char *At, StringRef Word) {
+    Result.append(Copied, At) += Word;
+    Copied = At;
+  };
+  for (Raw.LexFromRawLexer(Tok); Tok.isNot(tok::eof);) {
+    if (Tok.isNot(tok::raw_identifier) ||
+        !compat::startsWith(Tok.getRawIdentifier(), "__transver_")) {
+      Raw.LexFromRawLexer(Tok);
+    } else if (Takes(tok::l_paren) &&
+               (Skip(tok::l_paren, tok::r_paren), Takes(tok::l_brace))) {
+      Insert(Raw.getBufferLocation(), " __transver_unchecked ");
+      Skip(tok::l_brace, tok::r_brace);
+      Insert(Raw.getBufferLocation() - 1, " __transver_checked ");
+    }
+  }
+  if (Result.empty())
+    return "";
+  Text = Result + Copied;
+  return R"c(#ifdef __CPROVER__
+#define __transver_unchecked _Pragma("CPROVER check push") _Pragma("CPROVER check disable \"unsigned-overflow\"") \
+  _Pragma("CPROVER check disable \"conversion\"") _Pragma("CPROVER check disable \"pointer-overflow\"")
+#define __transver_checked _Pragma("CPROVER check pop")
+#else
+#define __transver_unchecked
+#define __transver_checked
+#endif
+)c";
 }
 
 /// Replaces the first line of \p Text that consists of \p Line.

@@ -44,6 +44,11 @@ std::string writeBoilerplate(llvm::StringRef Text,
 std::string hideGhostsFromContracts(const std::string &Text,
                                     const clang::LangOptions &Language);
 
+/// Turns off, in the helper functions of \p Text, those optional checks of CBMC that
+/// defined behavior can fail. Returns the macros that this needs.
+std::string exemptHelpersFromChecks(std::string &Text,
+                                    const clang::LangOptions &Language);
+
 /// Puts \p Definitions into the support code of \p Text, in place of the placeholders.
 void insertBoilerplate(std::string &Text, llvm::StringRef Definitions);
 

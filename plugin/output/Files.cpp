@@ -80,7 +80,9 @@ Error OutputFiles::add(StringRef Path, StringRef Text) {
   if (!Temporary)
     return named(Path, Temporary.takeError());
   Files.push_back({Path.str(), std::move(*Temporary)});
-  markAsOwn(Files.back().Temporary.FD);
+  // The attribute would outlive the comment if the user overwrote the file.
+  if (!Text.split('\n').first.contains("by TransVer"))
+    markAsOwn(Files.back().Temporary.FD);
   raw_fd_ostream OS(Files.back().Temporary.FD, /*shouldClose=*/false);
   OS << Text;
   OS.flush();

@@ -6,8 +6,8 @@
 // as an earlier report, may be replaced.
 //
 // A file is TransVer's own if its first comment says "by TransVer". Some outputs
-// have no comment, such as the programs for a verifier's profile, so each file
-// also gets an extended attribute. A copy loses that attribute and is then
+// have no comment, such as those of `standalone=no`, and get an
+// extended attribute. A copy loses that attribute and is then
 // protected. An edit goes unnoticed.
 //
 //===----------------------------------------------------------------------===//

@@ -273,6 +273,17 @@ static void reportUncheckedCalls(UnitWeave &Unit, UnitCFAs &CFAs) {
 }
 
 void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
+  for (const DeclRefExpr *Use : Unit.Opts.Unmodeled)
+    Unit.Gaps.push_back({Use->getLocation(),
+                         "the verifier gets no model of '" +
+                             Use->getDecl()->getNameAsString() + "'",
+                         "define it for the verifier"});
+  for (const FunctionDecl *F : Unit.Opts.Replaced)
+    Unit.Gaps.push_back(
+        {F->getLocation(),
+         "CBMC may prefer another unit's model of '" + F->getNameAsString() +
+             "' to this definition",
+         "link the outputs with 'goto-cc -D__CPROVER__' first"});
   for (const Automaton *A : Unit.Automata)
     if (!A->Caveat.empty() && !A->IfLiterals)
       addGap(Unit, A->Caveat,

@@ -475,6 +475,15 @@ void addDefinitions(UnitWeave &Unit, GhostState &Ghost, bool KeepsError,
     gatherSupportCode(Unit, Result.Prologue, Result.Epilogue);
 }
 
+void checkGoalExists(UnitWeave &Unit) {
+  if (Unit.Opts.Goal > Unit.AllGoals.Count) {
+    errorAt(Unit.Context.getDiagnostics(), {},
+            "goal %0 does not exist; the number of goals in this unit is %1")
+        << Unit.Opts.Goal << Unit.AllGoals.Count;
+    Unit.Failed = true;
+  }
+}
+
 } // namespace
 
 WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
@@ -578,11 +587,6 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                llvm::is_contained(Opts.LastCalls, CFAs.Functions[I].Decl);
       },
       [&](const CFA &C, std::vector<Site> &Sites) { Weaver.weave(C, Sites); });
-  for (const NamedDecl *D : Opts.Unmodeled)
-    Unit.Gaps.push_back(
-        {D->getLocation(),
-         "the verifier gets no model of '" + D->getNameAsString() + "'",
-         "define it for the verifier"});
   reportLimitsOfUnits(Unit, CFAs, Weaver.WithSites);
   reportUnitCaveats(Unit, CFAs);
   if (llvm::any_of(Automata,
@@ -591,12 +595,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                      (Opts.Explain ? AvoidMissingArguments : 0u) |
                      (Unit.hasValidityTest() ? AvoidParameters : 0u);
   Weaver.warn(IsUsers);
-  if (Opts.Goal > Unit.AllGoals.Count) {
-    errorAt(Context.getDiagnostics(), {},
-            "goal %0 does not exist; the number of goals in this unit is %1")
-        << Opts.Goal << Unit.AllGoals.Count;
-    Unit.Failed = true;
-  }
+  checkGoalExists(Unit);
   Result.Good = !Unit.Failed;
   extendAssignsClauses(Unit);
   addDefinitions(Unit, Ghost, KeepsError, Result);

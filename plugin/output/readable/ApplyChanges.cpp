@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "output/readable/ApplyChanges.h"
+#include "output/Boilerplate.h"
 #include "output/readable/Wrap.h"
 #include "shared/code/Code.h"
 #include "support/Compat.h"
@@ -215,6 +216,49 @@ private:
            Macro->getReplacementToken(0).getIdentifierInfo() != Entry->second;
   }
 
+  /// Returns the end of the inserted statement at \p Begin if it only declares or
+  /// assigns a ghost variable, and otherwise \p Begin.
+  unsigned skipGhostStatement(unsigned Begin, unsigned Limit) const {
+    unsigned End = Begin;
+    do
+      if (End == Limit || Tokens[End].IsOriginal || Tokens[End].IsBlockBrace)
+        return Begin;
+    while (!Tokens[++End].Breaks);
+    const StringRef Text = textOf(Begin, End),
+                    Head = Text.substr(0, Text.find_first_of("=;"));
+    return Text.back() == ';' && Head.contains("__transver_") &&
+                   Head.find_first_of("(:") == Head.npos &&
+                   !Head.contains("return ") && !Head.contains("else ")
+               ? End
+               : Begin;
+  }
+
+  StringRef textOf(unsigned Begin, unsigned End) const {
+    const char *const First = Output.spelling(Begin).data();
+    return {First, size_t(Output.spelling(End - 1).end() - First)};
+  }
+
+  /// Returns the end of what shares a line with the inserted tokens \p Last: the next
+  /// statement if both are ghost statements, or the rest of a block of such.
+  unsigned endOfSharedLine(TokenRange Last, unsigned Limit, size_t Room) const {
+    unsigned End = Last.End;
+    if (skipGhostStatement(Last.Begin, Last.End) == Last.End) {
+      End = skipGhostStatement(End, Limit);
+    } else if (const PrintedToken &Open = Tokens[Last.End - 1];
+               Open.Kind == tok::l_brace && !Open.IsOriginal) {
+      for (unsigned Old = 0; Old != End;)
+        End = skipGhostStatement(Old = End, Limit);
+      if (End == Limit || Tokens[End].Kind != tok::r_brace ||
+          !Tokens[++End].Breaks)
+        return Last.End;
+    }
+    for (unsigned I = Last.End; I < End; ++I)
+      if (!Output.commentBefore(I).empty() || Changes.Comments.count(I))
+        return Last.End;
+    return End > Last.End && textOf(Last.End, End).size() < Room ? End
+                                                                 : Last.End;
+  }
+
   void writeTokens(TokenRange New, SourceLocation Loc, bool IsInline) {
     llvm::SmallSetVector<StringRef, 2> Macros;
     for (unsigned I = New.Begin; I < New.End; ++I)
@@ -232,6 +276,8 @@ private:
       writeLine("/* begin of TransVer's support code */");
     StringRef Comment = DefaultComment;
     unsigned Depth = 0; // Of the blocks within a commented statement.
+    unsigned SharedEnd = 0;
+    bool OwesComment = false;
     for (unsigned Begin = New.Begin, End; Begin < New.End; Begin = End) {
       const PrintedToken &First = Tokens[Begin];
       const bool Continues =
@@ -240,7 +286,9 @@ private:
                              (Tokens[Begin - 1].Kind == tok::r_paren ||
                               isControlKeyword(Output.spelling(Begin - 1))) &&
                              !isLineBlank()));
-      if (Continues)
+      if (Begin < SharedEnd)
+        Out += ' ';
+      else if (Continues)
         separate(First.HasSpace, Output.spelling(Begin)[0]);
       else
         startLine(First.Kind == tok::hash ? "" : Output.indentOf(Begin));
@@ -269,8 +317,20 @@ private:
       if (const StringRef Own = Output.commentBefore(Begin);
           !Own.empty() || First.StartsLine)
         Comment = Own.empty() ? DefaultComment : Own;
-      if (IsInserted && Tokens[End].Breaks && !Comment.empty() &&
-          End > SupportEnd)
+      if (const size_t Used =
+              Out.size() - startOfLine() +
+              (Tokens[End - 1].IsBlockBrace ? 0 : Comment.size() + 1);
+          End >= SharedEnd && !Continues && End != SupportEnd &&
+          Used < MaxLineLength)
+        SharedEnd =
+            endOfSharedLine({Begin, End}, New.End, MaxLineLength - Used);
+      OwesComment |= IsInserted;
+      // The message of a violation names the property already.
+      if (End >= SharedEnd && std::exchange(OwesComment, false) &&
+          Tokens[End].Breaks && !Comment.empty() && End > SupportEnd &&
+          (Begin >= SharedEnd ||
+           Out.size() - startOfLine() + Comment.size() < MaxLineLength) &&
+          !StringRef(Out).substr(startOfLine()).contains(ViolationMacro))
         (Out += ' ') += Comment;
       if (End == SupportEnd)
         writeLine("/* end of TransVer's support code */");

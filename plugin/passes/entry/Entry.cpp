@@ -157,7 +157,7 @@ public:
   }
 
   Code writeChoice(StringRef Name, std::vector<const FunctionDecl *> &Functions,
-                   ArrayRef<const FunctionDecl *> LastCalls, bool EndsAlways) {
+                   ArrayRef<const FunctionDecl *> LastCalls) {
     havocGlobals("__attribute__((weak))");
     const auto OfGlobals = ByType;
     const unsigned GlobalObjects = Objects;
@@ -175,9 +175,8 @@ public:
       Code Call = c::call(
           F.getName(), makeArguments(F, "__entry_" + std::to_string(I) + "_"));
       if (llvm::is_contained(LastCalls, &F))
-        Call = c::quote(!EndsAlways && F.getReturnType()->isPointerType()
-                            ? "if (!$0) $1$2()"
-                            : "$0; $1$2()",
+        Call = c::quote(F.getReturnType()->isPointerType() ? "if (!$0) $1$2()"
+                                                           : "$0; $1$2()",
                         Call, AfterLastCall, F.getName());
       Out.line(Call);
       Out.line("return 0; }");
@@ -601,18 +600,16 @@ std::string emitHarness(const FunctionDecl &F, const Entry &E,
 std::string emitEntryPoint(StringRef Name,
                            std::vector<const FunctionDecl *> &Functions,
                            const InputUsage &Usage,
-                           ArrayRef<const FunctionDecl *> LastCalls,
-                           bool EndsAlways) {
+                           ArrayRef<const FunctionDecl *> LastCalls) {
   llvm::erase_if(Functions, [](const FunctionDecl *F) {
     return llvm::any_of(F->parameters(), [](const ParmVarDecl *P) {
       return !isVisibleAtFileScope(typeOf(*P));
     });
   });
-  return Functions.empty()
-             ? ""
-             : Main(*Functions[0], Entry(), Usage)
-                   .writeChoice(Name, Functions, LastCalls, EndsAlways)
-                   .str();
+  return Functions.empty() ? ""
+                           : Main(*Functions[0], Entry(), Usage)
+                                 .writeChoice(Name, Functions, LastCalls)
+                                 .str();
 }
 
 bool readsArguments(const FunctionDecl &Main) {

@@ -74,12 +74,13 @@ std::string emitHarness(const clang::FunctionDecl &F, const Entry &E,
 
 /// Returns the source of a function \p Name that calls one of \p Functions, for a
 /// companion (passes/link/Companion.h). It ends the program after those in \p
-/// LastCalls, unless their result may point to memory and \p EndsAlways is false.
+/// LastCalls, unless their result may point to memory.
 /// Removes the functions that it does not call from \p Functions.
-std::string emitEntryPoint(
-    llvm::StringRef Name, std::vector<const clang::FunctionDecl *> &Functions,
-    const InputUsage &Usage,
-    llvm::ArrayRef<const clang::FunctionDecl *> LastCalls, bool EndsAlways);
+std::string
+emitEntryPoint(llvm::StringRef Name,
+               std::vector<const clang::FunctionDecl *> &Functions,
+               const InputUsage &Usage,
+               llvm::ArrayRef<const clang::FunctionDecl *> LastCalls);
 
 /// Whether the program's \p Main uses its parameters.
 bool readsArguments(const clang::FunctionDecl &Main);

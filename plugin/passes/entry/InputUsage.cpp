@@ -108,8 +108,8 @@ public:
               dyn_cast<DeclRefExpr>(E->getSubExpr()->IgnoreParenImpCasts()))
         if (const auto *P = dyn_cast<ParmVarDecl>(Name->getDecl())) {
           const QualType T = To->getPointeeType().getUnqualifiedType();
-          auto [Known, IsNew] = CastPointee.try_emplace(P, T);
-          if (!IsNew && plain(Known->second) != plain(T))
+          const auto Known = CastPointee.try_emplace(P, T).first;
+          if (!Known->second.isNull() && plain(Known->second) != plain(T))
             Known->second = QualType();
         }
     if (From->isPointerType() && To->isPointerType() && !Released.count(E) &&

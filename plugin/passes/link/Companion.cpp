@@ -57,14 +57,13 @@ static bool isLibrarySymbol(const ValueDecl &D) {
 }
 
 LibraryUse::LibraryUse(const ASTContext &Context) {
-  llvm::DenseSet<const ValueDecl *> Seen;
   const auto Visit = [&](const Stmt *S) {
     if (const auto *Cast = dyn_cast<CastExpr>(S))
       HasFixedAddresses |= Cast->getCastKind() == CK_IntegralToPointer;
     if (const auto *Name = dyn_cast<DeclRefExpr>(S);
         Name && !Name->getDecl()->getDeclContext()->isFunctionOrMethod())
       if (const auto *D = cast<ValueDecl>(Name->getDecl()->getMostRecentDecl());
-          Seen.insert(D).second && isLibrarySymbol(*D))
+          FirstUse.try_emplace(D, Name).second && isLibrarySymbol(*D))
         Symbols.insert(D);
   };
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
@@ -150,7 +149,7 @@ static bool fitsModel(const ValueDecl &D, const UnitText::Declaration &Model) {
 
 std::string writeCompanion(const ASTContext &Context, const LibraryUse &Use,
                            ModelLibrary &Models, StringRef EntryPoint,
-                           std::vector<const NamedDecl *> &Unmodeled) {
+                           std::vector<const DeclRefExpr *> &Unmodeled) {
   Codes Parts;
   std::set<StringRef> Builtins;
   std::vector<StringRef> Needed;
@@ -170,7 +169,7 @@ std::string writeCompanion(const ASTContext &Context, const LibraryUse &Use,
              Model && fitsModel(*D, *Model))
       Needed.push_back(Name);
     else if (!D->isImplicit() || !compat::startsWith(Name, "__"))
-      Unmodeled.push_back(D);
+      Unmodeled.push_back(Use.FirstUse.lookup(D));
   }
   for (const StringRef Helper : {"__model_arguments", "__model_variables"})
     if (EntryPoint.contains(Helper))
@@ -181,7 +180,8 @@ std::string writeCompanion(const ASTContext &Context, const LibraryUse &Use,
       shareWithOtherUnits(Model);
     std::string Text, Error;
     if (!mergeUnits(Units, Text, Error))
-      llvm::append_range(Unmodeled, Use.Symbols);
+      for (const ValueDecl *D : Use.Symbols)
+        Unmodeled.push_back(Use.FirstUse.lookup(D));
     Parts.push_back(withoutLineMarkers(Text));
   }
   for (const std::string &Name : Models.missing())
@@ -193,6 +193,8 @@ std::string writeCompanion(const ASTContext &Context, const LibraryUse &Use,
       Builtins.insert(Name);
   if (EntryPoint.contains(NondetMemory))
     Builtins.insert(NondetMemory);
+  if (Builtins.count("quick_exit"))
+    Builtins.insert("at_quick_exit");
   if (Use.HasFixedAddresses)
     Builtins.insert("addresses");
   for (const StringRef Name : Builtins)

@@ -9,7 +9,8 @@
 //
 // Each unit of a program has its own companion. All definitions in it that have
 // state or linkage are weak and have the same name in every unit. The units thus
-// share one library, and any definition of the user's wins.
+// share one library. A definition of the user's wins if goto-cc links the units;
+// given C files, CBMC takes that of the file whose name sorts first.
 //
 // Models are not instrumented. An automaton sees their calls, and the callbacks
 // that they make. Exceeding a limit of a model (shared/ModelLimits.h) fails an
@@ -32,17 +33,18 @@ struct LibraryUse {
 
   /// The functions and variables of the system that CBMC does not implement.
   llvm::SetVector<const clang::ValueDecl *> Symbols;
+  llvm::DenseMap<const clang::ValueDecl *, const clang::DeclRefExpr *> FirstUse;
   /// True if it converts an integer to a pointer, as for memory-mapped I/O.
   bool HasFixedAddresses = false;
 };
 
 /// Returns the models that \p Use and the generated code \p EntryPoint need,
 /// followed by that code, for the end of the unit \p Context. Appends to \p Unmodeled
-/// the symbols that have no model.
+/// a use of each symbol that has no model.
 std::string writeCompanion(const clang::ASTContext &Context,
                            const LibraryUse &Use, ModelLibrary &Models,
                            llvm::StringRef EntryPoint,
-                           std::vector<const clang::NamedDecl *> &Unmodeled);
+                           std::vector<const clang::DeclRefExpr *> &Unmodeled);
 
 /// Returns an `#undef` for each macro of \p PP that would replace a word of \p Text.
 std::string undefineMacrosIn(llvm::StringRef Text,

@@ -34,10 +34,14 @@ Code unroll(const Code &Text, uint64_t Max) {
     const size_t Begin = Parts[0].data() - Result.data();
     const StringRef Body =
         firstStatement(StringRef(Result).substr(Begin + Parts[0].size()));
-    Result.replace(Begin, Parts[0].size() + Body.size(),
-                   ("__transver_for" + Twine(Copies) + "(" + Parts[1] + ", " +
-                    Parts[2] + ", " + Body + ")")
-                       .str());
+    const size_t Size = Parts[0].size() + Body.size();
+    const std::string Use = ("__transver_for" + Twine(Copies) + "(" + Parts[1] +
+                             ", " + Parts[2] + ", " + Body + ");")
+                                .str();
+    // The macro and its semicolon are two statements.
+    const StringRef Rest = StringRef(Result).substr(Begin + Size).ltrim();
+    const bool MayPrecedeElse = Rest.empty() || Rest.take_front(4) == "else";
+    Result.replace(Begin, Size, MayPrecedeElse ? "{ " + Use + " }" : Use);
   }
   return statements("$0", Result);
 }

@@ -22,8 +22,9 @@
 #include <vector>
 
 namespace clang {
+class DeclRefExpr;
 class FunctionDecl;
-class NamedDecl;
+
 } // namespace clang
 
 namespace transver {
@@ -208,7 +209,9 @@ struct Options {
   /// output/Boilerplate.h.
   bool NamesViolations = false;
   /// The library functions that the verifier will know nothing about.
-  std::vector<const clang::NamedDecl *> Unmodeled;
+  std::vector<const clang::DeclRefExpr *> Unmodeled;
+  /// The library functions that the unit defines for other units.
+  std::vector<const clang::FunctionDecl *> Replaced;
   /// The functions after which the generated entry point ends the program.
   std::vector<const clang::FunctionDecl *> LastCalls;
 

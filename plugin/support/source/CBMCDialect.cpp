@@ -132,6 +132,8 @@ public:
       PP.Lex(Tok);
     } else if (Name == "thread_local") {
       Tok.setKind(tok::kw___thread);
+    } else if (Name.take_front(14) == "uninterpreted_") {
+      hideConstInParameters();
     } else if (Name == "forall" || Name == "exists") {
       Token Open, Close = Tok;
       Open = skip(Close, tok::l_brace, tok::r_brace);
@@ -149,6 +151,21 @@ public:
   }
 
 private:
+  /// CBMC accepts declarations that differ in `const`, and proofs rely on it.
+  void hideConstInParameters() {
+    SmallVector<Token, 16> Kept;
+    int Depth = 0;
+    Token Tok;
+    do {
+      PP.Lex(Tok);
+      Depth += Tok.is(tok::l_paren) - Tok.is(tok::r_paren);
+      if (Tok.isNot(tok::kw_const))
+        Kept.push_back(Tok);
+    } while (Depth > 0 && Tok.isNot(tok::eof));
+    for (const Token &Each : llvm::reverse(Kept))
+      PP.EnterToken(Each, /*IsReinject=*/true);
+  }
+
   /// Consumes a bracketed group, and returns its first token. \p Last becomes its last.
   Token skip(Token &Last, tok::TokenKind Open, tok::TokenKind Close) {
     IsSkipping = true;

@@ -5,6 +5,7 @@
 #include "support/Types.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/Decl.h"
+#include "clang/Basic/TargetInfo.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
@@ -296,10 +297,12 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
   for (const char *Name : ErrorFunctions)
     if (Name != Kept)
       Consider(Name);
-  // Our reach_error needs the library's function, not the program's.
+  // Our reach_error needs the library's function, not the program's. On Linux,
+  // the other functions would not link, or not fail in CBMC.
+  const bool IsLinux = Context.getTargetInfo().getTriple().isOSLinux();
   for (const StringRef Name : LibraryErrors)
     if (!KeepLibrary && (!KeepAssertions || definesFunction(Context, Name) ||
-                         Name == "__assert_perror_fail"))
+                         (IsLinux && Name != "__assert_fail")))
       Consider(Name);
   for (const char *Name : NamesOfRuntime)
     if (KeepLibrary && isInternal(Name, Context))

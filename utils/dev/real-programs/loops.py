@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Measures the output of the property termination on zlib, Lua, libyaml and sqlite3.c.
 
-With each project's units merged, it counts the loops that get a check, and those whose check has no caveat. A loop with
-a counter cannot hang, so the share is also given for the other loops alone. With the files transformed separately, it
-reports the growth of the median file, and the new lines of more than 160 characters.
+With each file transformed separately, it counts the loops that get a check, and those whose check has no caveat. A loop
+with a counter cannot hang, so the share is also given for the other loops alone. It also reports the growth of the
+median file, and the new lines of more than 160 characters.
 """
 import collections
 import pathlib
@@ -28,19 +28,17 @@ def measure(tools, name, output, verbose):
         plugin = tools.with_plugin("termination", "verify=yes", f"output={output}", *words)
         return harness.must([*plugin, "-fsyntax-only", "-fno-caret-diagnostics", f"-I{source}/include", *flags, file], 900).err
 
-    remarks = transform(files[0], "remarks=all", *(f"with={file}" for file in files[1:]))
-    checked = re.findall(r"remark: transver: the state of this loop .*", remarks)
-    unchecked = re.findall(r"remark: transver: this loop is not checked: (.*)", remarks)
-    complete, loops = sum("no missed violations" in line for line in checked), len(checked) + len(unchecked)
-    counted = sum("the state is a counter" in line for line in checked)
-    lines, size, too_long = [], [], 0
+    lines, size, too_long, remarks = [], [], 0, ""
     for file in files:
-        if len(files) > 1:
-            transform(file)
+        remarks += transform(file, "remarks=all")
         old, new = file.read_bytes(), output.read_bytes()
         lines.append(new.count(b"\n") / old.count(b"\n") - 1)
         size.append(len(new) / len(old) - 1)
         too_long += sum(len(line) > MAX_COLUMNS for line in set(new.splitlines()) - set(old.splitlines()))
+    checked = re.findall(r"remark: transver: the state of this loop .*", remarks)
+    unchecked = re.findall(r"remark: transver: this loop is not checked: (.*)", remarks)
+    complete, loops = sum("no missed violations" in line for line in checked), len(checked) + len(unchecked)
+    counted = sum("the state is a counter" in line for line in checked)
     print(f"| {name} | {loops} | {len(checked) / loops:.0%} | {complete / loops:.0%} | {loops - counted} "
           f"| {(len(checked) - counted) / (loops - counted):.0%} | {statistics.median(lines):.0%} | {statistics.median(size):.0%} | {too_long} |", flush=True)
     for reason, count in collections.Counter(re.sub("'.*'", "F", text) for text in unchecked).most_common() if verbose else []:

@@ -11,8 +11,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_OUTPUT_FIRSTCOMMENT_H
-#define TRANSVER_OUTPUT_FIRSTCOMMENT_H
+#ifndef TRANSVER_OUTPUT_READABLE_FIRSTCOMMENT_H
+#define TRANSVER_OUTPUT_READABLE_FIRSTCOMMENT_H
 
 #include "support/options/Options.h"
 #include "clang/Frontend/CompilerInstance.h"

@@ -1,7 +1,7 @@
 //===- FirstComment.cpp - How to verify the output ------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "output/FirstComment.h"
+#include "output/readable/FirstComment.h"
 #include "output/readable/Wrap.h"
 #include "shared/Shell.h"
 #include "support/Compat.h"
@@ -207,15 +207,17 @@ std::string writeFirstComment(const CompilerInstance &CI, const Options &Opts,
   const auto AddProse = [&](const std::string &Line) {
     Text += "\n" + wrapLine("   " + Line, 0, "\n");
   };
+  if (!Start.Coverage.empty())
+    Text += " " + Start.Coverage;
   if (Opts.Prof == Profile::SvComp || Opts.Prof == Profile::CBMC)
-    Text += " To verify it, append the outputs of any other units to this "
-            "command:\n   " +
-            Writer.command(Start, !IsCompetitionTask && !Properties.empty());
+    Text =
+        wrapLine("   " + Text + " Run, with any other units appended:", 0, "\n")
+            .substr(3) +
+        "\n   " +
+        Writer.command(Start, !IsCompetitionTask && !Properties.empty());
   else
     Text += " To verify it, use the tool of the profile " +
             std::string(getProfileInfo(Opts.Prof).Name) + ".";
-  if (!Start.Coverage.empty())
-    AddProse(Start.Coverage);
   llvm::for_each(explainAnswers(Opts, Writer.endsAtInvalidAccess()), AddProse);
   if (Opts.Prof == Profile::SvComp && Start.Coverage.empty() &&
       !Opts.Question.OverApproximates) {
