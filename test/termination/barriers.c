@@ -1,14 +1,14 @@
-// A call of an unknown function discards the saved state. A check that could never fail is replaced by a warning.
+// A call of an unknown function discards the saved state. So does one whose unit gives no summary.
 // REQUIRES: cbmc
 // RUN: %clang %plugin %arg termination %arg output=%t.c -fsyntax-only -fno-caret-diagnostics %s 2>&1 | %FileCheck %s
 // RUN: echo 'int busy(void) { static int n; return ++n < 4; }' >> %t.c
 // RUN: %S/Inputs/verify %program_cbmc %t.c
-// RUN: %clang %plugin-text %arg termination %arg output=- -fsyntax-only -DUNCHECKED %s | %not grep __transver_
+// RUN: %clang %plugin-text %arg termination %arg output=- -fsyntax-only -DUNCHECKED %arg program=whole %s | %not grep __transver_
 int busy(void);
 static int ask(void) { return busy(); }
 
 // CHECK: warning: transver:
-// CHECK: note: {{.*}}this loop is not checked: it calls 'busy'{{.*}}transver transform
+// CHECK: note: {{.*}}this loop is checked in part: it calls 'busy'{{.*}}transver transform
 void ends_unseen(void) { while (ask()); }
 int only_calls_another_unit(void) { return busy(); }
 

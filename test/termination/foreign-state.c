@@ -8,7 +8,7 @@ void member(struct job *j) { while (!j->state.done) {} }      // CHECK-NEXT: is 
 void neighbor(struct job *j) { while (!j->state.plain) {} }   // CHECK-NEXT: is empty; no false alarms
 
 // This is not __builtin_expect.
-int expect(int token);
+int expect(int token, ...);
 void parse(void) { while (expect(',')) {} }                   // CHECK-NEXT: is not checked: it calls 'expect'
 
 void pad(char **text, size_t *size) {
