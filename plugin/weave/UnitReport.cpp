@@ -283,7 +283,7 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
         {F->getLocation(),
          "CBMC may prefer another unit's model of '" + F->getNameAsString() +
              "' to this definition",
-         "link the outputs with 'goto-cc -D__CPROVER__' first"});
+         "link with 'goto-cc -D__CPROVER__', and name this output first"});
   for (const Automaton *A : Unit.Automata)
     if (!A->Caveat.empty() && !A->IfLiterals)
       addGap(Unit, A->Caveat,

@@ -9,8 +9,8 @@
 //
 // Each unit of a program has its own companion. All definitions in it that have
 // state or linkage are weak and have the same name in every unit. The units thus
-// share one library. A definition of the user's wins if goto-cc links the units;
-// given C files, CBMC takes that of the file whose name sorts first.
+// share one library. A definition of the user's wins only if its unit comes
+// first: among the arguments of goto-cc, or by name among those of cbmc.
 //
 // Models are not instrumented. An automaton sees their calls, and the callbacks
 // that they make. Exceeding a limit of a model (shared/ModelLimits.h) fails an
