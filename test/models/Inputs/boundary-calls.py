@@ -296,10 +296,10 @@ def check_models():
         source = write(name, rows, *map(dividing, rows), choosing(rows))
         output_of(tool, "transform", "--models", "yes", "--profile", "cbmc", "--property", name, source, "-o", name + ".i", "--", "-w")
         goals = " ".join(f'__CPROVER_assert(chosen != {i}, "{row.name}");' for i, row in enumerate(rows))
-        program = pathlib.Path(name + ".i")
-        text = program.read_text().replace("reach_error();", "reach_goal();")
+        program = pathlib.Path(name + ".goals.i")
+        text = pathlib.Path(name + ".i").read_text().replace("reach_error();", "reach_goal();")
         program.write_text(f"extern int chosen; void reach_goal(void) {{ {goals} }}\n{text}")
-        output = run(*more_tools, name + ".i", "--no-standard-checks", "--no-malloc-may-fail", "--slice-formula",
+        output = run(*more_tools, str(program), "--no-standard-checks", "--no-malloc-may-fail", "--slice-formula",
                      "--object-bits", "11", "--unwind", "4").stdout  # A row that needs more iterations counts as wrong.
         # A function without a model would have any result, and so agree with any fact.
         if "VERIFICATION FAILED" not in output or re.search("no body for (function|callee) (?!__VERIFIER_)", output):
