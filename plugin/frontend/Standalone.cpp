@@ -88,7 +88,7 @@ static std::string generateEntryPoint(Functions Called,
   // An external name of the unit makes it unique in the program.
   const std::string Name =
       "__transver_entry_" + Called.front()->getNameAsString();
-  const std::string Text = emitEntryPoint(Name, Called, Usage, Opts.LastCalls);
+  std::string Text = emitEntryPoint(Name, Called, Usage, Opts.LastCalls);
   if (Called.empty())
     return "";
   Start.Function = Name;

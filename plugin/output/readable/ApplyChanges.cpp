@@ -249,8 +249,9 @@ private:
       for (unsigned Old = 0; Old != End;)
         End = skipGhostStatement(Old = End, Limit);
       if (End == Limit || Tokens[End].Kind != tok::r_brace ||
-          !Tokens[++End].Breaks)
+          !Tokens[End + 1].Breaks)
         return Last.End;
+      ++End;
     }
     for (unsigned I = Last.End; I < End; ++I)
       if (!Output.commentBefore(I).empty() || Changes.Comments.count(I))

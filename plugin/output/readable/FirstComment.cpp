@@ -9,6 +9,7 @@
 #include "support/ast/Children.h"
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Lex/HeaderSearchOptions.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 

@@ -7,6 +7,7 @@
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/ASTContext.h"
+#include "clang/Basic/SourceManager.h"
 
 using namespace clang;
 

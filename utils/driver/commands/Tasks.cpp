@@ -197,6 +197,7 @@ public:
                                         "transform",
                                         "--form=preprocessed",
                                         "--program=whole",
+                                        "--standalone=no",
                                         "--property",
                                         J.Property.File,
                                         "-o",
