@@ -3,6 +3,7 @@
 
 #include "weave/shadow/WriteSummary.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 
 using namespace clang;
