@@ -318,13 +318,14 @@ private:
       if (const StringRef Own = Output.commentBefore(Begin);
           !Own.empty() || First.StartsLine)
         Comment = Own.empty() ? DefaultComment : Own;
-      if (const size_t Used =
-              Out.size() - startOfLine() +
-              (Tokens[End - 1].IsBlockBrace ? 0 : Comment.size() + 1);
-          End >= SharedEnd && !Continues && End != SupportEnd &&
-          Used < MaxLineLength)
-        SharedEnd =
-            endOfSharedLine({Begin, End}, New.End, MaxLineLength - Used);
+      if (End >= SharedEnd && !Continues && End != SupportEnd) {
+        const size_t Used =
+            Out.size() - startOfLine() +
+            (Tokens[End - 1].IsBlockBrace ? 0 : Comment.size() + 1);
+        if (Used < MaxLineLength)
+          SharedEnd =
+              endOfSharedLine({Begin, End}, New.End, MaxLineLength - Used);
+      }
       OwesComment |= IsInserted;
       // The message of a violation names the property already.
       if (End >= SharedEnd && std::exchange(OwesComment, false) &&
