@@ -162,15 +162,14 @@ bool Job::addCompanion() {
   ModelLibrary Library(
       Directory, Without, /*OnlyHelpers=*/false,
       [&](StringRef Path) { return loadModel(CI, Directory, Macros, Path); });
-  if (std::string Reason;
-      (NeedsModels || !Macros.empty()) && !Library.open(Reason))
+  if (std::string Reason; !Library.open(Reason) && !Macros.empty())
     return fail(Reason);
   Companion =
       writeCompanion(*Context, *Use, Library, EntryText, Opts.Unmodeled);
   if (NeedsModels && Opts.Others != OtherUnits::None &&
       (!Main || hasOtherUnits(*Context)))
     for (const FunctionDecl *F : findExternalFunctions(*Context))
-      if (Library.mayHave(F->getName()))
+      if (hasModel(*F, Library))
         Opts.Replaced.push_back(F);
   if (!Companion.empty())
     Companion = undefineMacrosIn(Companion, CI.getPreprocessor()) + Companion;

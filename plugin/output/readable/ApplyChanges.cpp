@@ -245,7 +245,8 @@ private:
     if (skipGhostStatement(Last.Begin, Last.End) == Last.End) {
       End = skipGhostStatement(End, Limit);
     } else if (const PrintedToken &Open = Tokens[Last.End - 1];
-               Open.Kind == tok::l_brace && !Open.IsOriginal) {
+               Open.Kind == tok::l_brace && !Open.IsOriginal &&
+               Output.spelling(Last.Begin) == "if") {
       for (unsigned Old = 0; Old != End;)
         End = skipGhostStatement(Old = End, Limit);
       if (End == Limit || Tokens[End].Kind != tok::r_brace ||

@@ -147,6 +147,11 @@ static bool fitsModel(const ValueDecl &D, const UnitText::Declaration &Model) {
           compat::startsWith(Model.Type, StringRef(Type).drop_back()));
 }
 
+bool hasModel(const FunctionDecl &F, ModelLibrary &Models) {
+  const UnitText::Declaration *Model = Models.find(F.getName());
+  return Model && fitsModel(F, *Model);
+}
+
 std::string writeCompanion(const ASTContext &Context, const LibraryUse &Use,
                            ModelLibrary &Models, StringRef EntryPoint,
                            std::vector<const DeclRefExpr *> &Unmodeled) {

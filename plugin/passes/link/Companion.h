@@ -46,6 +46,9 @@ std::string writeCompanion(const clang::ASTContext &Context,
                            llvm::StringRef EntryPoint,
                            std::vector<const clang::DeclRefExpr *> &Unmodeled);
 
+/// Returns true if \p Models has a function with the name and type of \p F.
+bool hasModel(const clang::FunctionDecl &F, ModelLibrary &Models);
+
 /// Returns an `#undef` for each macro of \p PP that would replace a word of \p Text.
 std::string undefineMacrosIn(llvm::StringRef Text,
                              const clang::Preprocessor &PP);
