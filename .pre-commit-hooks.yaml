@@ -1,4 +1,4 @@
-# Hook definition for the pre-commit framework. TransVer must be installed separately; see docs/how-to/ci.md.
+# Hook definition for the pre-commit framework. TransVer must be installed separately; see docs/projects.md.
 - id: transver
   name: transver
   description: Stops a commit that adds an overflow, a memory error or another violation to a C program.

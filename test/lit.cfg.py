@@ -53,7 +53,7 @@ import slowformat
 config.name = "TransVer"
 config.test_format = slowformat.ShTest(execute_external=True)
 config.suffixes = [".c", ".i", ".h", ".test", ".ia", ".spc"]
-config.excludes = ["Inputs", "tools", "unit", "CMakeLists.txt"]
+config.excludes = ["Inputs", "dev", "tools", "unit", "CMakeLists.txt"]
 config.test_source_root = os.path.dirname(__file__)
 
 root = os.path.dirname(config.test_source_root)

@@ -8,7 +8,7 @@
 // operation to weave, and a placement before or after the edge.
 //
 // The syntax is CPAchecker's specification language with the extensions in
-// docs/reference/automata.md. OBSERVER and CONTROL automata have CPAchecker's semantics.
+// docs/automata.md. OBSERVER and CONTROL automata have CPAchecker's semantics.
 //
 //===----------------------------------------------------------------------===//
 
@@ -245,7 +245,7 @@ struct ElementSet {
 
 struct Automaton {
   /// The kind of automaton. A Condition describes executions that are already
-  /// verified (docs/how-to/reducers.md). The other kinds are inserted into the
+  /// verified (docs/reducers.md). The other kinds are inserted into the
   /// program as instrumentation.
   enum class Kind { Observer, Control, Instrumentation, Condition };
   enum class Each { Program, Loop, Function, Allocation };

@@ -10,6 +10,7 @@
 #ifndef TRANSVER_AUTOMATON_EMBEDDED_H
 #define TRANSVER_AUTOMATON_EMBEDDED_H
 
+#include "shared/TextFile.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringRef.h"
@@ -58,7 +59,7 @@ loadProperty(llvm::StringRef Name, llvm::ArrayRef<std::string> Directories) {
   for (const std::string &Directory : Directories) {
     llvm::SmallString<256> Path(Directory);
     llvm::sys::path::append(Path, Name + ".ia");
-    if (auto Buffer = llvm::MemoryBuffer::getFile(Path))
+    if (auto Buffer = readTextFile(Path))
       return std::move(*Buffer);
   }
   for (unsigned I = 0; I != EmbeddedAutomataCount; ++I)

@@ -4,6 +4,7 @@
 #include "automaton/Lexer.h"
 #include "automaton/Embedded.h"
 #include "automaton/Headers.h"
+#include "shared/TextFile.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/ConvertUTF.h"
 #include "llvm/Support/FileSystem.h"
@@ -176,8 +177,6 @@ bool Lexer::openBuffer(unsigned Buffer) {
     Frames.back().Pos = Size;
     return false;
   }
-  if (hasPrefix(Text, "\xEF\xBB\xBF"))
-    Frames.back().Pos = 3;
   return true;
 }
 
@@ -235,7 +234,7 @@ void Lexer::include(unsigned Hash) {
                  "cannot include '" + Path + "': it is not a regular file");
     return;
   }
-  ErrorOr<std::unique_ptr<MemoryBuffer>> File = MemoryBuffer::getFile(Path);
+  ErrorOr<std::unique_ptr<MemoryBuffer>> File = readTextFile(Path);
   if (!File) {
     Diags->error(Where,
                  "cannot include '" + Path + "': " + File.getError().message());

@@ -22,7 +22,7 @@ namespace transver {
 
 /// The argument of a NATIVE clause by which an automaton declares that its sets
 /// of memory blocks (BLOCKS) model the heap. When the program is executed,
-/// queries on these sets can then be answered by the allocator
+/// queries on these sets can then be answered by AddressSanitizer
 /// (weave/ghost/Watched.h).
 constexpr const char *MonitorsHeap = "monitor heap";
 

@@ -1,7 +1,7 @@
 //===- Parser.h - Parser for the automata language --------------*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// Parses the language of docs/reference/automata.md. The parser returns its diagnostics
+// Parses the language of docs/automata.md. The parser returns its diagnostics
 // instead of printing them: the plugin shows them through Clang's diagnostics
 // engine and the driver through llvm::SourceMgr, in the same format.
 //
@@ -43,7 +43,7 @@ struct ParsedAutomata {
 
 /// How strictly a file is read.
 struct ParseOptions {
-  /// Set for condition files (docs/reference/automata.md, "Condition files"). A
+  /// Set for condition files (docs/automata.md, "Condition files"). A
   /// GOTO to an undefined state is then not an error. It leads to
   /// ResidualState, a sink in which no path counts as verified.
   bool UndefinedStateIsResidual = false;

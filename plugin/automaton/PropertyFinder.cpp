@@ -4,6 +4,7 @@
 #include "automaton/PropertyFinder.h"
 #include "automaton/Embedded.h"
 #include "automaton/Parser.h"
+#include "shared/TextFile.h"
 #include "llvm/Support/Regex.h"
 
 using namespace llvm;
@@ -105,7 +106,7 @@ Error PropertyFinder::readFile(StringRef Path, std::vector<std::string> &Names,
   const auto Fail = [](const Twine &Text) {
     return createStringError(inconvertibleErrorCode(), Text);
   };
-  auto Buffer = MemoryBuffer::getFile(Path);
+  auto Buffer = readTextFile(Path);
   if (!Buffer)
     return Fail("cannot read '" + Path + "': " + Buffer.getError().message());
   Regex Check("^(CHECK|COVER)\\(init\\([A-Za-z_0-9]+\\(\\)\\),"
@@ -118,7 +119,7 @@ Error PropertyFinder::readFile(StringRef Path, std::vector<std::string> &Names,
   for (StringRef Line : Lines) {
     ++Number;
     Line = Line.split("//").first.trim();
-    if (Line.empty())
+    if (Line.empty() || Line[0] == '#')
       continue;
     SmallVector<StringRef, 4> Groups;
     std::string Dense = withoutBlanks(Line);

@@ -1,13 +1,12 @@
 //===- Dump.cpp - Output other than a program -----------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "analysis/init/AggregateInit.h"
-#include "analysis/ownership/Ownership.h"
 #include "analysis/races/Races.h"
 #include "analysis/value/IntervalAnalysis.h"
 #include "automaton/print/Print.h"
 #include "frontend/Job.h"
 #include "output/Input.h"
+#include "output/MapSource.h"
 #include "output/ProgramFacts.h"
 #include "product/Product.h"
 #include "reduce/Reduce.h"
@@ -21,12 +20,12 @@ namespace transver {
 
 namespace {
 
-KnownValues runValueAnalysis(ASTContext &Unit, const ValueDumps &Dumps = {}) {
+void dumpIntervals(raw_ostream &OS, ASTContext &Unit) {
   UnitCFAs CFAs(Unit);
-  return analyzeValues(CFAs,
-                       CFAs.isWholeProgram() ? KnownCallers::All
-                                             : KnownCallers::StaticOnly,
-                       /*Sample=*/nullptr, Dumps);
+  analyzeValues(CFAs,
+                CFAs.isWholeProgram() ? KnownCallers::All
+                                      : KnownCallers::StaticOnly,
+                /*Sample=*/nullptr, &OS);
 }
 
 /// The analyses that can print their states. Add a row for a new one.
@@ -34,23 +33,7 @@ const struct {
   StringRef Name;
   void (*Dump)(raw_ostream &OS, ASTContext &Unit);
 } DumpableAnalyses[] = {
-    {"intervals",
-     [](raw_ostream &OS, ASTContext &Unit) {
-       runValueAnalysis(Unit, {&OS, nullptr});
-     }},
-    {"buffer-bounds",
-     [](raw_ostream &OS, ASTContext &Unit) {
-       runValueAnalysis(Unit, {nullptr, &OS});
-     }},
-    {"aggregate-init",
-     [](raw_ostream &OS, ASTContext &Unit) {
-       const KnownValues Known = runValueAnalysis(Unit);
-       dumpAggregateInit(OS, Unit, &Known);
-     }},
-    {"ownership",
-     [](raw_ostream &OS, ASTContext &Unit) {
-       analyzeOwnership(Unit, runValueAnalysis(Unit), /*MayFail=*/false, &OS);
-     }},
+    {"intervals", dumpIntervals},
     {"races", dumpRaces},
 };
 
@@ -81,6 +64,8 @@ void dumpUnit(raw_ostream &OS, ASTContext &Context, const Options &Opts) {
     OS << toJSON(collectProgramFacts(Context)) << '\n';
   else if (Opts.DumpCfa == DumpKind::Main)
     OS << (definesFunction(Context, "main") ? "yes\n" : "no\n");
+  else if (Opts.DumpCfa == DumpKind::Positions)
+    OS << serialize(mapSource(Context)) << '\n';
   else if (Opts.DumpCfa != DumpKind::None &&
            Opts.DumpCfa != DumpKind::Functions)
     dumpCfas(OS, Context, Opts.DumpCfa);

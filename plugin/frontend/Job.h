@@ -118,6 +118,7 @@ private:
   bool AddsLines = false;
   /// What only CBMC reads (passes/link/Companion.h), and its file if it has one.
   std::string Companion, CompanionPath;
+  std::string Heading;     ///< What precedes all of the user's text.
   std::string Boilerplate; ///< Set by planTask().
   EntryPoint Start;
   std::optional<reported::ProgramFacts> OutputFacts; ///< Set by verify().

@@ -5,6 +5,7 @@
 #include "automaton/Assume.h"
 #include "automaton/Embedded.h"
 #include "output/Input.h"
+#include "shared/TextFile.h"
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "clang/Basic/SourceManager.h"
@@ -123,7 +124,7 @@ static bool loadLibrary(const Options &Opts, DiagnosticsEngine &Diags,
                         SourceManager &SM) {
   if (Opts.Library.empty())
     return true;
-  auto Buffer = llvm::MemoryBuffer::getFile(Opts.Library, /*IsText=*/true);
+  auto Buffer = readTextFile(Opts.Library);
   if (!Buffer) {
     error(Diags, "cannot read library '" + Opts.Library +
                      "': " + Buffer.getError().message());
@@ -149,7 +150,7 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
   for (const Options::Source &Source : Opts.Automata) {
     auto E = std::make_unique<LoadedAutomata::Entry>();
     if (Source.IsFile) {
-      auto Buffer = llvm::MemoryBuffer::getFile(Source.Name, /*IsText=*/true);
+      auto Buffer = readTextFile(Source.Name);
       if (!Buffer) {
         error(Diags, "cannot read automaton '" + Source.Name +
                          "': " + Buffer.getError().message());

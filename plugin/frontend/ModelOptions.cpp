@@ -29,6 +29,11 @@ takeEngineOptions(const std::vector<std::string> &Args,
       ModelOpts.Main.HasPreconditionSwitches = true;
     else if (Key == "precondition")
       ModelOpts.Main.Preconditions.push_back(Value.str());
+    else if (Key == "stated")
+      ModelOpts.Main.Stated.push_back(
+          deserialize<Requirement>(Value).value_or(Requirement()));
+    else if (Key == "bounded")
+      ModelOpts.Main.Bounded.push_back(Value.str());
     else if (Arg == "entry-returns")
       ModelOpts.ChecksReturn = true;
     else if (Arg == "entry-called")
@@ -37,9 +42,9 @@ takeEngineOptions(const std::vector<std::string> &Args,
       ModelOpts.MayFail = true;
     else if (Arg == "allocations=all-fail")
       ModelOpts.AllMayFail = true;
-    else if (Arg == "library=real")
+    else if (Arg == "real-library=all")
       ModelOpts.HasLibrary = true;
-    else if (Arg == "library=computes")
+    else if (Arg == "real-library=pure")
       ModelOpts.Macros.push_back(NativeModelsMacro);
     else
       Others.push_back(Arg);

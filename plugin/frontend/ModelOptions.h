@@ -6,8 +6,8 @@
 //
 //   model-dir=DIR      the models of functions that the program lacks
 //   model-file=FILE    user-written models, which take precedence
-//   library=real       model only functions that no real library defines
-//   library=computes   the program will be executed: functions that depend
+//   real-library=all   model only functions that no real library defines
+//   real-library=pure  the program will be executed: functions that depend
 //                      only on their arguments come from the real library
 //   precondition=COND  assume that the callers of the entry function ensure COND
 //   entry-returns      check that it returns; skip the checks at program exit
@@ -38,6 +38,15 @@ struct ModelOptions {
   std::vector<std::string> Models;
   Entry Main;
   bool ChecksReturn = false;
+
+  /// Returns true if a function other than main is checked.
+  bool hasHarness() const {
+    return !Main.Function.empty() && Main.Function != "main";
+  }
+  /// Returns true if the models call a marker function when they exceed one of their bounds (shared/ModelLimits.h). They do so unless the program is to be executed.
+  bool hasModelLimits() const {
+    return !HasLibrary && !llvm::is_contained(Macros, NativeModelsMacro);
+  }
 };
 
 /// Returns the directory of the models that were installed with the plugin.

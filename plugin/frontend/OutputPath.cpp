@@ -8,6 +8,7 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
+#include <unistd.h>
 
 using namespace clang;
 
@@ -111,7 +112,9 @@ llvm::Expected<std::string> createMirror(StringRef Input, const Options &Opts) {
 bool isRecordedByCcache() {
   const char *Uncached = std::getenv("UNCACHED_ERR_FD");
   fs::file_status Original, Current;
-  return Uncached && !fs::status(std::atoi(Uncached), Original) &&
+  int Descriptor = 0;
+  return Uncached && llvm::to_integer(Uncached, Descriptor) &&
+         !fs::status(Descriptor, Original) &&
          !fs::status(fileno(stderr), Current) &&
          !fs::equivalent(Original, Current);
 }
@@ -128,6 +131,31 @@ std::vector<std::string> inputsOf(StringRef Input, const Options &Opts,
     if (Source.IsFile)
       Inputs.push_back(Source.Name);
   return Inputs;
+}
+
+/// Returns another source of the same Clang command that satisfies \p Collides. The
+/// driver runs one child process for each source.
+std::string findSibling(StringRef Input,
+                        llvm::function_ref<bool(StringRef)> Collides) {
+  const std::string Parent = "/proc/" + std::to_string(getppid());
+  if (!fs::equivalent(Parent + "/exe", "/proc/self/exe"))
+    return "";
+  const auto Line = llvm::MemoryBuffer::getFileAsStream(Parent + "/cmdline");
+  SmallVector<StringRef> Words;
+  if (Line)
+    (*Line)->getBuffer().split(Words, '\0');
+  // With -save-temps, the input is an intermediate file.
+  if (!llvm::is_contained(Words, Input))
+    return "";
+  StringRef Previous;
+  for (const StringRef Word : Words)
+    if (!llvm::is_contained(ArrayRef<StringRef>{"-o", "-include", "-imacros",
+                                                "-Xclang", "-MF", "-MT"},
+                            std::exchange(Previous, Word)) &&
+        (compat::endsWith(Word, ".c") || compat::endsWith(Word, ".i")) &&
+        fs::exists(Word) && !fs::equivalent(Word, Input) && Collides(Word))
+      return Word.str();
+  return "";
 }
 
 /// Returns true if \p Path holds a report of the plugin, which has no comment.
@@ -158,6 +186,10 @@ void removeEarlierOutputs(const Options &Opts, ArrayRef<std::string> Inputs) {
 bool chooseOutput(const CompilerInstance &CI, StringRef Input,
                   ArrayRef<std::string> Models, Options &Opts) {
   DiagnosticsEngine &Diags = CI.getDiagnostics();
+  const auto IsFile = [](StringRef Path) {
+    return !Path.empty() && Path != "-" && !compat::startsWith(Path, "/dev/");
+  };
+  const bool IsNamed = IsFile(Opts.Output), HasDefault = Opts.Output.empty();
   if (!Opts.OutputDir.empty()) {
     llvm::Expected<std::string> Mirror = createMirror(Input, Opts);
     if (!Mirror) {
@@ -168,6 +200,24 @@ bool chooseOutput(const CompilerInstance &CI, StringRef Input,
   } else if (Opts.Output.empty() && Opts.Emit == EmitKind::Text) {
     Opts.Output =
         Opts.isDump() ? "-" : stemOfObject(CI, Input) + outputSuffix(Opts);
+  }
+  if (IsFile(Opts.Output) && isSamePath(Opts.Output, Opts.Report)) {
+    error(Diags, "'" + Opts.Output + "' is the name of two outputs");
+    return false;
+  }
+  if (const std::string Other =
+          findSibling(Input,
+                      [&](StringRef Source) {
+                        return IsNamed || IsFile(Opts.Report) ||
+                               (HasDefault && IsFile(Opts.Output) &&
+                                Opts.OutputDir.empty() &&
+                                path::stem(Source) == path::stem(Input));
+                      });
+      !Other.empty()) {
+    error(Diags, "'" + Input + "' and '" + Other + "' would both write '" +
+                     (IsFile(Opts.Report) ? Opts.Report : Opts.Output) +
+                     "'; use 'output-dir=DIR', or one command for each");
+    return false;
   }
   const std::vector<std::string> Inputs = inputsOf(Input, Opts, Models);
   for (const std::string &File : {Opts.Output, Opts.Report})

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/Job.h"
+#include "shared/OwnFiles.h"
 #include "support/Compat.h"
 #include "support/ast/HostedScope.h"
 #include "support/source/CBMCDialect.h"
@@ -124,6 +125,12 @@ public:
     if (Diags.hasErrorOccurred() || Diags.hasUncompilableErrorOccurred())
       return;
     J->Context = &Context;
+    const SourceManager &SM = Context.getSourceManager();
+    for (unsigned I = 0; I < SM.local_sloc_entry_size(); ++I)
+      if (const SrcMgr::SLocEntry &Entry = SM.getLocalSLocEntry(I);
+          Entry.isFile() &&
+          Entry.getFile().getFileCharacteristic() == SrcMgr::C_User)
+        noteInput(Entry.getFile().getName());
     finishParsing(Context, *J->Tokens);
     if (J->Tokens->size() == 0 &&
         llvm::any_of(Context.getTranslationUnitDecl()->decls(),

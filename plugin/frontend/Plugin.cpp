@@ -51,6 +51,8 @@ public:
         Args, [](StringRef Arg) { return Arg.split('=').first == "warnings"; });
     if (!parseArguments(Args, CI.getDiagnostics(), Opts, ModelOpts))
       return false;
+    const auto &Map = CI.getCodeGenOpts().DebugPrefixMap;
+    Opts.PrefixMap.assign(Map.begin(), Map.end());
     if (Opts.PrintsHelp)
       printPluginHelp();
     return !Opts.PrintsHelp;

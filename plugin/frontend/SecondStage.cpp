@@ -4,7 +4,6 @@
 #include "frontend/SecondStage.h"
 #include "frontend/Units.h"
 #include "shared/Reported.h"
-#include "weave/UnitReport.h"
 #include "weave/discharge/AutomatonQueries.h"
 
 using namespace llvm;
@@ -27,10 +26,12 @@ static void describeQuestion(const LoadedAutomata &Automata, Options &Opts) {
   Q.IsResidual = !Opts.Condition.empty();
   Q.OverApproximates = Opts.Slice != SliceKind::None ||
                        Opts.LoopAbstraction != LoopAbstractionKind::None;
-  // The passes that follow the weave know a violation only as `reach_error()`.
-  Opts.NamesViolations = Opts.mayUseMacros() && !Opts.Explain &&
-                         !Q.IsLiveness && !Q.OverApproximates &&
-                         !needsLowering(Opts.Prof, Opts.Avoids);
+  // Lowering knows a violation only as `reach_error()`.
+  Opts.NamesViolations =
+      Opts.mayUseMacros() && !Opts.Explain &&
+      !needsLowering(Opts.Prof, Opts.Avoids & ~AvoidIrrelevantCode) &&
+      (Opts.LoopAbstraction == LoopAbstractionKind::None ||
+       Opts.LoopAbstraction == LoopAbstractionKind::Induction);
 }
 
 bool planStages(Options &Opts, LoadedAutomata &Automata,

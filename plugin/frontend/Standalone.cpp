@@ -3,6 +3,7 @@
 
 #include "automaton/DiagnosticSink.h"
 #include "frontend/Job.h"
+#include "frontend/LoadModels.h"
 #include "output/Boilerplate.h"
 #include "output/Object.h"
 #include "passes/entry/InputUsage.h"
@@ -164,15 +165,24 @@ bool Job::addCompanion() {
       [&](StringRef Path) { return loadModel(CI, Directory, Macros, Path); });
   if (std::string Reason; !Library.open(Reason) && !Macros.empty())
     return fail(Reason);
+  Precedence Order(CI.getPreprocessor());
   Companion =
-      writeCompanion(*Context, *Use, Library, EntryText, Opts.Unmodeled);
-  if (NeedsModels && Opts.Others != OtherUnits::None &&
-      (!Main || hasOtherUnits(*Context)))
-    for (const FunctionDecl *F : findExternalFunctions(*Context))
-      if (hasModel(*F, Library))
-        Opts.Replaced.push_back(F);
+      writeCompanion(*Context, *Use, Library, EntryText, Opts.Unmodeled, Order);
   if (!Companion.empty())
     Companion = undefineMacrosIn(Companion, CI.getPreprocessor()) + Companion;
+  // A proof project links goto binaries, among which a strong definition wins.
+  if (NeedsModels && Opts.Others != OtherUnits::None && !Opts.HasContracts &&
+      !Tokens->HasContracts) {
+    if (!Main || hasOtherUnits(*Context))
+      for (const FunctionDecl *F : findExternalFunctions(*Context))
+        if (hasModel(*F, Library)) {
+          Opts.Replaced.push_back(F);
+          Order.addDefinition(*F);
+        }
+    Heading = Order.heading();
+    Companion = Order.around(Companion);
+  }
+  Opts.VerifierTests = Source.VerifierTests;
   return true;
 }
 
@@ -183,7 +193,7 @@ bool Job::planTask() {
   const bool KeepsOwnError =
       Automata->Entries.empty() && definesFunction(*Context, "reach_error");
   Boilerplate =
-      writeBoilerplate(New.Text, *Context, !KeepsOwnError, Opts.mayUseMacros());
+      writeBoilerplate(New.Text, *Context, !KeepsOwnError, Opts, Heading);
   if (Opts.mayUseMacros() && (Opts.HasContracts || Tokens->HasContracts))
     Boilerplate += hideGhostsFromContracts(New.Text, CI.getLangOpts());
   return true;
@@ -207,7 +217,8 @@ bool Job::completeTask() {
     Comment = writeFirstComment(CI, Opts, unitName(Input), Start,
                                 isWrittenForVerifiers(*Context));
   });
-  New.Text.insert(0, (HasMark ? ByteOrderMark.str() : "") + Lines(Comment));
+  New.Text.insert(0, (HasMark ? ByteOrderMark.str() : "") +
+                         Lines(Comment + Heading));
   if (Companion.empty())
     return true;
   const std::string Name = (llvm::sys::path::stem(Opts.Output) + ".h").str();

@@ -2,9 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/UnitCache.h"
-#include "output/Files.h"
+#include "shared/OutputFiles.h"
 #include "llvm/Support/CRC.h"
+#include "llvm/Support/CachePruning.h"
 #include "llvm/Support/MD5.h"
+#include "llvm/Support/Path.h"
+#include <dlfcn.h>
 
 using llvm::StringRef;
 
@@ -134,32 +137,92 @@ std::string checksumOf(StringRef Key, StringRef Data) {
                                   llvm::arrayRefFromStringRef(Data)));
 }
 
+/// Returns a string that changes with any of \p Files.
+std::string stampOf(llvm::ArrayRef<std::string> Files) {
+  std::string Stamp;
+  for (const std::string &File : Files)
+    if (llvm::sys::fs::file_status Status; !llvm::sys::fs::status(File, Status))
+      Stamp +=
+          llvm::utostr(Status.getSize()) + "," +
+          llvm::itostr(
+              Status.getLastModificationTime().time_since_epoch().count()) +
+          " ";
+  return Stamp;
+}
+
+/// \p IsNew is set if an entry has been added to \p Directory.
+std::unique_ptr<UnitText>
+lookUp(const llvm::Twine &Directory, StringRef Key,
+       llvm::function_ref<std::unique_ptr<UnitText>(std::vector<std::string> &)>
+           Parse,
+       bool &IsNew) {
+  // pruneCache() removes only files with this prefix.
+  const std::string Path =
+      (Directory + "/llvmcache-" +
+       llvm::toHex(llvm::MD5::hash(llvm::arrayRefFromStringRef(Key))))
+          .str();
+  std::vector<std::string> Read;
+  std::string Stamp;
+  if (const auto Entry = llvm::MemoryBuffer::getFile(Path))
+    if (const auto [Checksum, Data] = (*Entry)->getBuffer().split('\n');
+        Checksum == checksumOf(Key, Data)) {
+      EntryReader Reader{Data};
+      Reader.all(Read, Stamp);
+      if (Stamp == stampOf(Read)) {
+        auto Unit = std::make_unique<UnitText>();
+        Reader.map(*Unit);
+        return Unit;
+      }
+    }
+  std::unique_ptr<UnitText> Unit = Parse(Read);
+  if (!Unit)
+    return nullptr;
+  Stamp = stampOf(Read);
+  EntryWriter Writer;
+  Writer.all(Read, Stamp, *Unit);
+  const std::string Entry = checksumOf(Key, Writer.Out) + '\n' + Writer.Out;
+  IsNew = !llvm::sys::fs::create_directories(Directory, true,
+                                             llvm::sys::fs::owner_all) &&
+          !writeWholeFile(Path, Entry);
+  return Unit;
+}
+
 } // namespace
 
 std::unique_ptr<UnitText>
 getCachedUnit(StringRef Key,
               llvm::function_ref<std::unique_ptr<UnitText>()> Parse) {
   const char *Directory = std::getenv("TRANSVER_UNIT_CACHE");
-  if (!Directory || !*Directory)
-    return Parse();
-  const std::string Path =
-      std::string(Directory) + "/" +
-      llvm::toHex(llvm::MD5::hash(llvm::arrayRefFromStringRef(Key))) + ".unit";
-  if (const auto Entry = llvm::MemoryBuffer::getFile(Path))
-    if (const auto [Checksum, Data] = (*Entry)->getBuffer().split('\n');
-        Checksum == checksumOf(Key, Data)) {
-      auto Unit = std::make_unique<UnitText>();
-      EntryReader{Data}.map(*Unit);
-      return Unit;
-    }
-  std::unique_ptr<UnitText> Unit = Parse();
-  if (!Unit)
-    return nullptr;
-  EntryWriter Writer;
-  Writer.map(*Unit);
-  const std::string Entry = checksumOf(Key, Writer.Out) + '\n' + Writer.Out;
-  if (OutputFiles Files; !errorToBool(Files.add(Path, Entry)))
-    consumeError(Files.commit());
+  bool IsNew = false;
+  return Directory && *Directory
+             ? lookUp(
+                   Directory, Key, [&](auto &) { return Parse(); }, IsNew)
+             : Parse();
+}
+
+std::unique_ptr<UnitText> getCachedModel(
+    StringRef Key,
+    llvm::function_ref<std::unique_ptr<UnitText>(std::vector<std::string> &)>
+        Parse) {
+  llvm::SmallString<128> Directory;
+  Dl_info Self;
+  if (const char *Shared = std::getenv("TRANSVER_UNIT_CACHE");
+      Shared && *Shared)
+    Directory = Shared;
+  else if (llvm::sys::path::cache_directory(Directory))
+    Directory += "/transver/models";
+  if (std::vector<std::string> Read;
+      Directory.empty() || !dladdr(reinterpret_cast<void *>(&stampOf), &Self))
+    return Parse(Read);
+  bool IsNew = false;
+  std::unique_ptr<UnitText> Unit =
+      lookUp(Directory, stampOf({std::string(Self.dli_fname)}) + Key.str(),
+             Parse, IsNew);
+  if (IsNew) {
+    llvm::CachePruningPolicy Policy;
+    Policy.MaxSizeBytes = 256 << 20;
+    llvm::pruneCache(Directory, Policy);
+  }
   return Unit;
 }
 

@@ -1,13 +1,14 @@
 //===- UnitCache.h - Parsed and linked units, shared by runs ----*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// `transver check` runs the plugin some twenty times, and parsing units with
-// their headers is the largest part of a run. The runs therefore share the
-// parsed library models, and the result of linking the program's units, through
-// the directory $TRANSVER_UNIT_CACHE.
+// Parsing the library models with their headers takes longer than parsing a small
+// unit. They are therefore kept in the user's cache directory, under the flags and
+// the plugin's version, and are valid while no file that was read has changed its
+// size or time. A damaged entry is ignored, and unused ones are pruned.
 //
-// Changes to the models, the headers or the plugin are not detected, so the
-// directory must not outlive one command. A damaged entry is ignored.
+// `transver check` runs the plugin some twenty times. These runs also share the
+// linked program, through the directory $TRANSVER_UNIT_CACHE. Changes to its
+// sources are not detected, so that directory must not outlive one command.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,6 +24,12 @@ namespace transver {
 std::unique_ptr<UnitText>
 getCachedUnit(llvm::StringRef Key,
               llvm::function_ref<std::unique_ptr<UnitText>()> Parse);
+
+/// Likewise for a model. \p Parse returns the files that it has read in its argument.
+std::unique_ptr<UnitText> getCachedModel(
+    llvm::StringRef Key,
+    llvm::function_ref<std::unique_ptr<UnitText>(std::vector<std::string> &)>
+        Parse);
 
 } // namespace transver
 

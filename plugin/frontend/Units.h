@@ -51,13 +51,6 @@ compileLinkedUnits(clang::CompilerInstance &CI,
 bool readBase(clang::CompilerInstance &CI,
               const clang::FrontendInputFile &Input, Covered &Runs);
 
-/// Parses the file \p Path of the models in \p Directory, or takes it from another
-/// run (UnitCache.h). Returns null if it does not compile.
-std::unique_ptr<UnitText> loadModel(clang::CompilerInstance &CI,
-                                    const std::string &Directory,
-                                    llvm::ArrayRef<std::string> Macros,
-                                    llvm::StringRef Path);
-
 /// Links the program that CI has parsed with the models it needs, and
 /// transforms the result. Returns false if no models were linked; the caller
 /// must then transform the program itself.

@@ -19,24 +19,19 @@ constexpr const char *HasFailed = "__CPROVER_has_violated";
 /// Eva prints the arguments of a function with this prefix.
 constexpr const char *ShowInEva = "Frama_C_show_each_violation";
 
+constexpr StringRef OwnLine = "\nextern void reach_error(void);\n";
+
 /// Returns true if \p Text admits a `reach_error` that returns `int`. Among C files,
 /// CBMC prefers a strong definition to a weak one only if their types differ.
 static bool admitsResult(StringRef Text) {
-  constexpr StringRef Line = "\nextern void reach_error(void);\n";
   return Text.count("void reach_error(") ==
-             Text.contains(Line) + compat::startsWith(Text, Line.substr(1)) &&
+             Text.count(OwnLine) +
+                 compat::startsWith(Text, OwnLine.substr(1)) &&
          !Text.contains(": reach_error(") && !Text.contains("? reach_error(");
 }
 
-static Code defineReachError(StringRef Text, const ASTContext &Context) {
-  const FunctionDecl *Own = functionNamed("reach_error", Context),
-                     *Fail = functionNamed("__assert_fail", Context);
-  const bool IsOwnType =
-      Own && !Own->hasBody() && Own->getReturnType()->isIntegerType();
-  const bool HasResult = IsOwnType || (!Own && admitsResult(Text));
-  const Code Result = IsOwnType   ? typeName(Own->getReturnType(), Context)
-                      : HasResult ? "int"
-                                  : "void";
+static Code defineReachError(const Code &Result, const ASTContext &Context) {
+  const FunctionDecl *Fail = functionNamed("__assert_fail", Context);
   const Code Line = Fail && Fail->getNumParams() == 4
                         ? typeName(Fail->getParamDecl(2)->getType(), Context)
                         : "unsigned";
@@ -52,15 +47,40 @@ static Code defineReachError(StringRef Text, const ASTContext &Context) {
       Context.getTargetInfo().getTriple().isOSLinux()
           ? ""
           : " __attribute__((weak))",
-      Result, HasFailed, HasResult ? " return 0;" : "");
+      Result, HasFailed, Result.str() == "void" ? "" : " return 0;");
+}
+
+static Code defineReachError(StringRef Text, const ASTContext &Context,
+                             const Options &Opts, std::string &Heading) {
+  const FunctionDecl *Own = functionNamed("reach_error", Context);
+  if ((!Own ||
+       (!Own->hasBody() && !Opts.IsReadable &&
+        Own->getReturnType()->isVoidType() && Text.contains(OwnLine))) &&
+      admitsResult(Text))
+    return defineReachError("int", Context);
+  if (!Own || Own->hasBody())
+    return defineReachError("void", Context);
+  const QualType T = Own->getReturnType();
+  const Code Result = T->isIntegerType() ? typeName(T, Context) : "void";
+  if (!Opts.mayUseMacros())
+    return defineReachError(Result, Context);
+  // The unit's declaration fixes the type, so CBMC must not see it.
+  Heading += c::quote("#ifdef __CPROVER__\n$0static $1 __transver_call(void) "
+                      "{ return ($1)reach_error(); }\n"
+                      "#define reach_error __transver_call\n#endif\n",
+                      defineReachError("signed char", Context), Result)
+                 .str();
+  return c::quote("#ifndef __CPROVER__\n$0#endif\n",
+                  defineReachError(Result, Context));
 }
 
 std::string writeBoilerplate(StringRef Text, const ASTContext &Context,
-                             bool DefinesError, bool MayUseMacros) {
+                             bool DefinesError, const Options &Opts,
+                             std::string &Heading) {
   Codes Lines;
   if (DefinesError && Text.contains("reach_error"))
-    Lines.push_back(defineReachError(Text, Context));
-  if (!MayUseMacros)
+    Lines.push_back(defineReachError(Text, Context, Opts, Heading));
+  if (!Opts.mayUseMacros())
     return c::paste(Lines).str();
   const auto Uses = [&](StringRef Macro) {
     return Text.contains((Macro + "(\"").str());
@@ -80,7 +100,13 @@ std::string writeBoilerplate(StringRef Text, const ASTContext &Context,
                                "__assert_fail(why, \"\", 0, \"\") : (void)0)\n",
                                Macro, ShowInEva, Call, HasFailed));
   for (const auto &[Macro, Body] : c::unrollingMacros(Text))
-    Lines.push_back(c::quote("#define $0 $1\n", Macro, Body));
+    Lines.push_back(c::quote(
+        compat::startsWith(Macro, c::LimitMacro)
+            ? "#ifdef __CPROVER__\n#define $0 (__CPROVER_assert(0, \"unwinding "
+              "assertion: raise the plugin's option scan-bytes\"), "
+              "__CPROVER_assume(0))\n#else\n#define $0 $1\n#endif\n"
+            : "#define $0 $1\n",
+        Macro, Body));
   return c::paste(Lines).str();
 }
 
@@ -157,20 +183,21 @@ std::string exemptHelpersFromChecks(std::string &Text,
 )c";
 }
 
-/// Replaces the first line of \p Text that consists of \p Line.
-static void replaceLine(std::string &Text, StringRef Line, StringRef New) {
-  const size_t At = StringRef(Text).find(Line);
-  if (At == StringRef::npos || (At && Text[At - 1] != '\n'))
-    return;
-  const StringRef Rest = StringRef(Text).substr(At + Line.size()).ltrim('\r');
-  if (compat::startsWith(Rest, "\n"))
-    Text.replace(At, Rest.data() + 1 - &Text[At], New.str());
+/// Removes the lines of \p Text that consist of \p Line.
+static void removeLines(std::string &Text, StringRef Line) {
+  for (size_t At = 0; (At = StringRef(Text).find(Line, At)) != Text.npos;) {
+    const StringRef Rest = StringRef(Text).substr(At + Line.size()).ltrim('\r');
+    if ((!At || Text[At - 1] == '\n') && compat::startsWith(Rest, "\n"))
+      Text.erase(At, Rest.data() + 1 - &Text[At]);
+    else
+      ++At;
+  }
 }
 
 void insertBoilerplate(std::string &Text, StringRef Definitions) {
   if (Definitions.contains("reach_error(void) {"))
-    replaceLine(Text, "extern void reach_error(void);", "");
-  replaceLine(Text, MacroPlaceholders, "");
+    removeLines(Text, OwnLine.trim());
+  removeLines(Text, MacroPlaceholders);
   // CBMC would go on after the assertion, and report what the program never does.
   if (const size_t At = Text.find(AssertionMarker); At != Text.npos)
     Text.replace(

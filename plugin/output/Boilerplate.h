@@ -18,6 +18,7 @@
 #define TRANSVER_OUTPUT_BOILERPLATE_H
 
 #include "shared/code/Code.h"
+#include "support/options/Options.h"
 #include "clang/AST/Type.h"
 
 namespace transver {
@@ -35,9 +36,11 @@ constexpr const char *AssertionMarker = "/* transver: assertions */";
 
 /// Returns the definitions that \p Text needs, in the unit \p Context.
 /// \p DefinesError is false if the program's own `reach_error` keeps its name and has a body.
+/// Those that must precede the user's text are appended to \p Heading.
 std::string writeBoilerplate(llvm::StringRef Text,
                              const clang::ASTContext &Context,
-                             bool DefinesError, bool MayUseMacros);
+                             bool DefinesError, const Options &Opts,
+                             std::string &Heading);
 
 /// Returns directives that rename the global ghost variables of the preprocessed
 /// \p Text, so that CBMC's contracts neither havoc them nor forbid writing them.

@@ -2,11 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "output/Input.h"
+#include "shared/TextFile.h"
 #include "support/Compat.h"
+#include "llvm/ADT/ScopeExit.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/FileUtilities.h"
 #include "llvm/Support/Program.h"
+#include <sys/mman.h>
+#include <unistd.h>
 
 using namespace llvm;
 
@@ -20,27 +23,25 @@ Expected<std::unique_ptr<MemoryBuffer>> readInput(const std::string &Path) {
   if (!Buffer)
     return Failure(Buffer.getError());
   if (!compat::startsWith((*Buffer)->getBuffer(), "\x1f\x8b"))
-    return std::move(*Buffer);
+    return cleanText(**Buffer);
   ErrorOr<std::string> Gzip = sys::findProgramByName("gzip");
   if (!Gzip)
     return createStringError(Gzip.getError(),
                              "the file is compressed and 'gzip' was not found");
-  SmallString<128> Plain;
-  if (std::error_code Error =
-          sys::fs::createTemporaryFile("transver", "txt", Plain))
-    return Failure(Error);
-  FileRemover Remover(Plain);
+  const int Memory = memfd_create("transver", 0);
+  const auto Close = make_scope_exit([&] { close(Memory); });
+  const std::string Plain = "/proc/self/fd/" + itostr(Memory);
   compat::Redirection Redirects[] = {StringRef(""), StringRef(Plain),
                                      StringRef("")};
   std::string Message;
-  if (sys::ExecuteAndWait(*Gzip, {"gzip", "-dc", Path}, {}, Redirects, 0, 0,
-                          &Message) != 0)
+  if (sys::ExecuteAndWait(*Gzip, {"gzip", "-dc", "--", Path}, {}, Redirects, 0,
+                          0, &Message) != 0)
     return createStringError(inconvertibleErrorCode(),
                              "'gzip' failed to decompress the file");
   auto Text = MemoryBuffer::getFile(Plain);
   if (!Text)
     return Failure(Text.getError());
-  return MemoryBuffer::getMemBufferCopy((*Text)->getBuffer(), Path);
+  return cleanText(*MemoryBuffer::getMemBuffer((*Text)->getBuffer(), Path));
 }
 
 clang::SourceLocation locate(const SourceText &Text, TextRange Range,

@@ -459,6 +459,8 @@ describeInvocation(CompilerInstance &Outer,
                    const std::shared_ptr<CompilerInvocation> &Invocation) {
   Invocation->getFrontendOpts().PluginArgs.clear();
   Invocation->getCodeGenOpts().MainFileName.clear();
+  Invocation->getCodeGenOpts().CoverageDataFile.clear();
+  Invocation->getCodeGenOpts().CoverageNotesFile.clear();
   Invocation->getDiagnosticOpts().IgnoreWarnings = true;
   llvm::BumpPtrAllocator Memory;
   llvm::StringSaver Saver(Memory);
@@ -484,7 +486,8 @@ std::string describeProgramFlags(CompilerInstance &Outer) {
 }
 
 bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
-                    llvm::ArrayRef<std::string> Macros, Consumers Consumer) {
+                    llvm::ArrayRef<std::string> Macros, Consumers Consumer,
+                    std::vector<std::string> &Read) {
   auto Buffer = llvm::MemoryBuffer::getFile(Path, /*IsText=*/true);
   if (!Buffer)
     return false;
@@ -509,8 +512,12 @@ bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
   std::unique_ptr<CompilerInstance> Nested =
       createNested(Outer, std::move(Invocation), new IgnoringDiagConsumer);
   NestedAction Action(Consumer, Files);
-  return Nested->ExecuteAction(Action) &&
-         !Nested->getDiagnostics().hasErrorOccurred();
+  const bool Compiles = Nested->ExecuteAction(Action) &&
+                        !Nested->getDiagnostics().hasErrorOccurred();
+  Read = {Path.str()};
+  for (const ReadFiles::File &File : Files.Files)
+    Read.push_back(File.Name);
+  return Compiles;
 }
 
 void compileNothing(CompilerInstance &CI) {

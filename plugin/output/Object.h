@@ -100,12 +100,13 @@ void parseSource(clang::CompilerInstance &Outer, llvm::StringRef Text,
 /// system headers. Line markers present it as the system header ShownAs. It is
 /// compiled with Macros and with the command line's reserved macros, which
 /// system headers may test. Returns false, without a diagnostic, if it does not
-/// compile.
+/// compile. Read receives the files on which the result depends.
 bool parseModelFile(clang::CompilerInstance &Outer, llvm::StringRef Path,
                     llvm::StringRef ShownAs, llvm::ArrayRef<std::string> Macros,
                     llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
                         clang::CompilerInstance &)>
-                        Consumer);
+                        Consumer,
+                    std::vector<std::string> &Read);
 
 /// Makes \p CI compile an empty translation unit. \p CI must not have read a
 /// token yet.

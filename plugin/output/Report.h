@@ -57,7 +57,10 @@ public:
     return Unit.Automata[Automaton].Woven || Evidence[Automaton].ChecksAtExit;
   }
   /// Counts an operation that the user suppressed.
-  void addIgnored(unsigned Automaton) { ++Unit.Automata[Automaton].Ignored; }
+  void addIgnored(unsigned Automaton, unsigned Line) {
+    ++Unit.Automata[Automaton].Ignored;
+    Unit.Automata[Automaton].IgnoredLines.push_back(Line);
+  }
   /// Counts a woven operation that only updates state and checks nothing.
   void addBookkeeping(unsigned Automaton) { ++Evidence[Automaton].Notes; }
   /// Records that the automaton has a check at program exit.

@@ -12,8 +12,8 @@
 
 #include "automaton/Automaton.h"
 #include "cfa/CFA.h"
-#include "product/Candidates.h"
 #include "product/Product.h"
+#include "product/TransitionFilter.h"
 #include "clang/AST/ASTContext.h"
 #include <vector>
 

@@ -3,6 +3,7 @@
 
 #include "reduce/Invariants.h"
 #include "shared/Findings.h"
+#include "shared/TextFile.h"
 #include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/source/Ranges.h"
@@ -33,7 +34,7 @@ static const Stmt *loopOf(const Finding &Claim, const ASTContext &Context) {
 bool assumeInvariants(StringRef File, ASTContext &Context,
                       const TokenBuffer &Tokens, EditSet &Edits,
                       std::vector<std::string> &Prologue) {
-  const auto Buffer = llvm::MemoryBuffer::getFile(File);
+  const auto Buffer = readTextFile(File);
   llvm::Expected<Findings> Found =
       Buffer ? parseFindings((*Buffer)->getBuffer())
              : llvm::errorCodeToError(Buffer.getError());

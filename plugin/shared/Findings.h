@@ -7,7 +7,7 @@
 // prove, such as Eva's alarms: it then covers only executions that pass them.
 //
 // `transver condition` converts tool output to this JSON format
-// (utils/driver/commands/Condition.cpp and Coverage.cpp):
+// (utils/driver/commands/Condition.cpp and chain/Coverage.cpp):
 //
 //   {"kind": "verified" | "executed",
 //    "goals": [{"file": …, "line": …, "function": …, "done": true}, …],

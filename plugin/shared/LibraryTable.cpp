@@ -58,8 +58,8 @@ std::optional<LibraryTable::Error> LibraryTable::parse(StringRef File,
     StringRef Line;
     std::tie(Line, File) = File.split('\n');
     Line = Line.split('#').first.rtrim();
-    if (!Line.empty() && !llvm::isSpace(Line[0])) {
-      const StringRef Class = Line.split(':').first.rtrim();
+    if (!Line.empty() && (!llvm::isSpace(Line[0]) || Line.contains(':'))) {
+      const StringRef Class = Line.split(':').first.trim();
       if (!Line.contains(':'))
         return Error{Class, "expected 'CLASS: NAME...'"};
       Line = Line.split(':').second;

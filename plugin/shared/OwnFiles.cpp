@@ -5,13 +5,19 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
 #include "llvm/Support/Regex.h"
 #include <cerrno>
+#include <mutex>
+#include <set>
 
 using namespace llvm;
 
 namespace transver {
 namespace {
+
+std::mutex InputsLock;
+std::set<std::string> NotedInputs;
 
 bool hasAttribute(StringRef Path) {
   return getxattr(Path.str().c_str(), OwnerAttribute, nullptr, 0) >= 0;
@@ -62,13 +68,29 @@ bool isOwnFile(StringRef Path) {
               .match(firstComment(textOf(Path))));
 }
 
+void noteInput(StringRef Path) {
+  const std::lock_guard<std::mutex> Held(InputsLock);
+  NotedInputs.insert(Path.str());
+}
+
+bool isSamePath(StringRef A, StringRef B) {
+  const auto Directory = [](StringRef Path) {
+    return sys::path::has_parent_path(Path) ? sys::path::parent_path(Path)
+                                            : ".";
+  };
+  return sys::path::filename(A) == sys::path::filename(B) &&
+         sys::fs::equivalent(Directory(A), Directory(B));
+}
+
 std::string objectionToWriting(StringRef Path, ArrayRef<std::string> Inputs,
                                bool IsSource) {
   if (Path == "-" || !sys::fs::is_regular_file(Path))
     return "";
-  if (any_of(Inputs, [&](StringRef Input) {
-        return Input != "-" && sys::fs::equivalent(Input, Path);
-      }))
+  const auto IsPath = [&](StringRef Input) {
+    return Input != "-" && sys::fs::equivalent(Input, Path);
+  };
+  if (const std::lock_guard<std::mutex> Held(InputsLock);
+      any_of(Inputs, IsPath) || any_of(NotedInputs, IsPath))
     return ("'" + Path + "' is both input and output").str();
   if (!(IsSource || isSourceName(Path)) || isOwnFile(Path) ||
       mayBeUnmarkedOutput(Path))

@@ -32,12 +32,18 @@ inline void markAsOwn(int Descriptor) {
 /// Returns true if \p Path is a regular file that TransVer has written.
 bool isOwnFile(llvm::StringRef Path);
 
-/// Returns the error message if writing \p Path would replace one of \p Inputs
+/// Records that this process reads \p Path. Thread-safe.
+void noteInput(llvm::StringRef Path);
+
+/// Returns the error message if writing \p Path would replace a noted input, one of \p Inputs
 /// or a source file of the user, and otherwise an empty string. With \p
 /// IsSource, \p Path is a source file whatever its name.
 std::string objectionToWriting(llvm::StringRef Path,
                                llvm::ArrayRef<std::string> Inputs = {},
                                bool IsSource = false);
+
+/// Returns true if \p A and \p B name one file, which need not exist.
+bool isSamePath(llvm::StringRef A, llvm::StringRef B);
 
 /// A line for the first comment of a generated file, which isOwnFile() accepts.
 inline constexpr char Signature[] = "Written by TransVer.";

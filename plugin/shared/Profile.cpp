@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // These definitions follow each tool's documentation or observed behavior;
-// docs/reference/profiles.md gives the source for each.
+// docs/verifiers.md gives the source for each.
 //
 //===----------------------------------------------------------------------===//
 

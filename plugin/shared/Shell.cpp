@@ -47,4 +47,17 @@ std::string shellWord(StringRef Text, StringRef Newline) {
   return Word + "'";
 }
 
+std::string asLineComment(StringRef Text) {
+  std::string Comment;
+  while (!Text.empty()) {
+    const StringRef Line = Text.take_front(Text.find_first_of("\r\n"));
+    Text = Text.substr(Line.size() + 1);
+    // A final backslash would make the next line a part of the comment.
+    Comment += ((Line.empty() ? "//" : "// ") + Line +
+                (Line.rtrim().take_back() == "\\" ? "''\n" : "\n"))
+                   .str();
+  }
+  return Comment;
+}
+
 } // namespace transver

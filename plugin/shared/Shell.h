@@ -17,6 +17,9 @@ std::string printfFormat(llvm::StringRef Text);
 /// each is appended separately as \p Newline, within double quotes.
 std::string shellWord(llvm::StringRef Text, llvm::StringRef Newline = "\n");
 
+/// Returns \p Text as C comments that start with `//`, whatever it contains.
+std::string asLineComment(llvm::StringRef Text);
+
 } // namespace transver
 
 #endif

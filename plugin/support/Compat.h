@@ -13,6 +13,7 @@
 #ifndef TRANSVER_SUPPORT_COMPAT_H
 #define TRANSVER_SUPPORT_COMPAT_H
 
+#include "support/DriverOptions.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/AST/Decl.h"
 #include "clang/AST/Expr.h"
@@ -23,16 +24,11 @@
 #include "clang/Lex/PPCallbacks.h"
 #include "clang/Lex/Token.h"
 #include "llvm/ADT/StringRef.h"
-#include "llvm/Option/ArgList.h"
-#include "llvm/Option/OptTable.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/thread.h"
 #include <optional>
 #if CLANG_VERSION_MAJOR >= 22
 #include "clang/Driver/CreateInvocationFromArgs.h"
-#include "clang/Options/Options.h"
-#else
-#include "clang/Driver/Options.h"
 #endif
 #if CLANG_VERSION_MAJOR < 18
 #include "llvm/Passes/PassPlugin.h"
@@ -40,15 +36,6 @@
 #endif
 
 namespace transver::compat {
-
-/// Returns the option table of Clang's driver.
-#if CLANG_VERSION_MAJOR >= 22
-namespace options = clang::options;
-using clang::getDriverOptTable;
-#else
-namespace options = clang::driver::options;
-using clang::driver::getDriverOptTable;
-#endif
 
 inline bool startsWith(llvm::StringRef Text, llvm::StringRef Prefix) {
   return Text.substr(0, Prefix.size()) == Prefix;
@@ -266,19 +253,6 @@ designatedField(const clang::DesignatedInitExpr::Designator &D) {
   return D.getFieldDecl();
 #else
   return D.getField();
-#endif
-}
-
-/// Parses Args as options of Clang's driver.
-inline llvm::opt::InputArgList
-parseDriverOptions(llvm::ArrayRef<const char *> Args) {
-  unsigned Index, Missing;
-#if CLANG_VERSION_MAJOR >= 18
-  return getDriverOptTable().ParseArgs(
-      Args, Index, Missing, llvm::opt::Visibility(options::ClangOption));
-#else
-  return getDriverOptTable().ParseArgs(
-      Args, Index, Missing, 0, options::NoDriverOption | options::CLOption);
 #endif
 }
 

@@ -63,20 +63,6 @@ struct Interval {
   bool isPoint() const { return Low == High; }
 };
 
-/// Numeric bounds on the memory that a non-null pointer points to.
-struct Extent {
-  static constexpr uint64_t Unbounded = ~uint64_t(0);
-  uint64_t Capacity = 0;       ///< A lower bound of the accessible bytes.
-  uint64_t Length = Unbounded; ///< An upper bound of the string length.
-
-  Extent join(const Extent &O) const {
-    return {std::min(Capacity, O.Capacity), std::max(Length, O.Length)};
-  }
-  bool operator==(const Extent &O) const {
-    return Capacity == O.Capacity && Length == O.Length;
-  }
-};
-
 /// The results of the value analysis (analysis/value/IntervalAnalysis.h). Each
 /// fact about an expression holds whenever that expression is evaluated.
 struct KnownValues {
@@ -88,27 +74,16 @@ struct KnownValues {
   /// Pointer operands that point to a string. ModelStrings holds those in
   /// library models, which never read past the terminator.
   llvm::DenseSet<const clang::Expr *> Strings, ModelStrings;
-  /// The lvalues that lie within a live object, and the call arguments (without
-  /// casts) that point to a string. See analysis/value/BufferBounds.h.
-  llvm::DenseSet<const clang::Expr *> InBounds, StringArguments;
-  /// String arguments (without casts) that are initialized up to the
-  /// terminator, and accesses to the characters of such strings.
-  llvm::DenseSet<const clang::Expr *> Initialized;
-  /// The bounds of pointer arguments, without casts.
-  llvm::DenseMap<const clang::Expr *, Extent> ArgumentExtents;
   /// The canonical declarations of the tracked globals that a call may change.
   llvm::DenseSet<const clang::VarDecl *> MutableGlobals;
   /// Each reachable call, paired with each of those globals that it may change.
   llvm::DenseSet<std::pair<const clang::CallExpr *, const clang::VarDecl *>>
       ChangedByCall;
-  /// The library calls whose first two arguments point into different objects.
-  llvm::DenseSet<const clang::Stmt *> DisjointArguments;
   /// HasAsyncCode is true if other code may run between two operations
-  /// (analysis/value/Memory.h). MayRereadInput is true if the input may be
+  /// (analysis/value/MemoryFacts.h). MayRereadInput is true if the input may be
   /// infinite or read repeatedly (analysis/value/SimpleTermination.h).
   bool HasAsyncCode = true, MayRereadInput = true;
-  /// The operations that no execution reaches, and those of library models
-  /// whose calls are all proved safe.
+  /// The operations that no execution reaches.
   llvm::DenseSet<const clang::Stmt *> Unreachable;
   /// The interval of an integer variable at the head of a `while` or `for`
   /// loop, if it is smaller than the range of its type.

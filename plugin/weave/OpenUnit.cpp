@@ -6,7 +6,7 @@
 #include "product/CallTargets.h"
 #include "support/Library.h"
 #include "support/ast/Children.h"
-#include "weave/UnitReport.h"
+#include "weave/discharge/AutomatonQueries.h"
 #include "weave/ghost/Blocks.h"
 #include "weave/ghost/SharedHandlers.h"
 #include "weave/unit/OtherUnits.h"

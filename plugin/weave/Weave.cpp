@@ -3,11 +3,11 @@
 
 #include "weave/Weave.h"
 #include "analysis/effects/PointerAlignment.h"
-#include "analysis/ownership/Ownership.h"
 #include "analysis/races/Races.h"
 #include "analysis/value/IntervalAnalysis.h"
 #include "analysis/value/SimpleTermination.h"
 #include "analysis/value/StackUsage.h"
+#include "automaton/Embedded.h"
 #include "automaton/Monitors.h"
 #include "output/Report.h"
 #include "product/Access.h"
@@ -15,10 +15,11 @@
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "weave/Caveats.h"
 #include "weave/ModelBounds.h"
 #include "weave/OpenUnit.h"
+#include "weave/ProgramFacts.h"
 #include "weave/ReservedNames.h"
-#include "weave/UnitReport.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/InferredFacts.h"
 #include "weave/discharge/PatternMistakes.h"
@@ -142,16 +143,8 @@ void disableProvedAutomata(UnitCFAs &CFAs, const Options &Opts,
                            std::vector<WovenAutomaton> &Woven,
                            std::vector<std::unique_ptr<Automaton>> &Idle) {
   ASTContext &Context = CFAs.Context;
-  // Leak and invalid-free checks are unnecessary if the ownership analysis
-  // proves them for the whole program.
   const bool HasWholeProgramFacts =
       Opts.UsesValueAnalysis && CFAs.isWholeProgram();
-  std::optional<Ownership> Owned;
-  const auto Owns = [&](bool Ownership::*Which) {
-    if (!Owned)
-      Owned = analyzeOwnership(Context, Known, Opts.AllocationsFail);
-    return (*Owned).*Which;
-  };
   const auto IsProvedBy = [&](StringRef Native) {
     if (Native == "static stack")
       return estimateStack(CFAs, &Known).value_or(UINT64_MAX) <=
@@ -162,10 +155,7 @@ void disableProvedAutomata(UnitCFAs &CFAs, const Options &Opts,
     if ((CFAs.isWholeProgram() && llvm::any_of(W.A->Native, IsProvedBy)) ||
         (onlyChecksLeaks(*W.A) &&
          (Opts.CannotLeak ||
-          (HasWholeProgramFacts && (neverAddsBlocks(*W.A, Context, Known) ||
-                                    Owns(&Ownership::HasNoLeak))))) ||
-        (HasWholeProgramFacts && onlyChecksFrees(*W.A) &&
-         Owns(&Ownership::HasNoInvalidFree))) {
+          (HasWholeProgramFacts && neverAddsBlocks(*W.A, Context, Known))))) {
       Idle.push_back(cloneWithoutTransitions(*W.A));
       W.A = Idle.back().get();
     }
@@ -342,7 +332,9 @@ void UnitWeaver::dischargeSites(const CFA &C, std::vector<Site> &Sites) {
     const bool IsIgnored = Ignores.covers(
         S, *C.Function, *Unit.Automata[S.Automaton], Unit.Names[S.Automaton]);
     if (IsIgnored && !isModelCode(*C.Function))
-      Report.addIgnored(S.Automaton);
+      Report.addIgnored(S.Automaton,
+                        Unit.Context.getSourceManager().getPresumedLineNumber(
+                            locationOf(S, *C.Function)));
     return IsIgnored;
   });
   if (isHarnessMain(*C.Function))
@@ -440,6 +432,13 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
   for (unsigned I = 0; I < Unit.Automata.size(); ++I)
     if (IsUsers[I])
       reportPatternMistakes(Unit, I, Of[I].HasMatched);
+  if (!Opts.IsQuiet && !Opts.IgnoreRules.empty()) {
+    std::vector<std::string> Known = propertyNames(propertyDirectories());
+    llvm::append_range(Known, Unit.Names);
+    for (const auto &[Place, Text] : mistakesIn(Opts.IgnoreRules, Known))
+      diagnose(Diags, DiagnosticsEngine::Warning, {}, "%0: %1")
+          << Place << Text;
+  }
   if (!Opts.IsQuiet && !Unit.IsOpen && !Opts.IsPart && !Opts.IsPruned)
     Ignores.forEachUnused(Unit.Names, [&](const Ignored &Rule) {
       diagnose(Diags, DiagnosticsEngine::Warning, {},
@@ -470,7 +469,6 @@ void addDefinitions(UnitWeave &Unit, GhostState &Ghost, bool KeepsError,
                      Result.Epilogue);
   else if (Prims.isUsed(c::UsesExplain))
     Add(Result.Prologue, explainDeclarations(Unit.Context));
-  Add(Result.Prologue, Ghost.afterRuntime());
   if (Unit.isForReader())
     gatherSupportCode(Unit, Result.Prologue, Result.Epilogue);
 }

@@ -1,4 +1,4 @@
-/* The runtime of utils/engines/precond/loops/Audit.h. Appends to $AUDIT_LOG, or else prints to standard error. */
+/* The runtime of utils/engines/loops/analysis/Audit.h. Appends to $AUDIT_LOG, or else prints to standard error. */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdint.h>

@@ -1,6 +1,6 @@
 // A fault of a private function is a violation only if public calls can cause it.
 // RUN: %open %check --list functions --max-runs 2000 %s | %FileCheck %s
-// CHECK: lookup: unknown (tested{{.*}}, but no public calls were found that cause it
+// CHECK: lookup: unknown (tested{{.*}} 100 % of lines)
 struct table { int mode; };
 
 static int lookup(int mode) {

@@ -1,6 +1,8 @@
 // An array that cannot influence a loop is left out of its state, unless the loop reads it through another pointer.
 // REQUIRES: cbmc
-// RUN: %clang %plugin %arg termination %arg output=%t.c -fsyntax-only %s 2>&1 | %not grep warning:
+// RUN: %clang %plugin %arg termination %arg output=%t.c -fsyntax-only %s 2>&1 | grep note: > %t.notes
+// Only the writes to `flows` are logged, because no comparison without a loop could cover it.
+// RUN: test $(wc -l < %t.notes) = 1 && grep 'arrays.c:29:.*limited number of its memory writes' %t.notes
 // RUN: %S/Inputs/verify %program_cbmc %t.c
 struct parser { const unsigned char *data; unsigned at, total; unsigned char history[16]; unsigned count[256]; };
 static unsigned char zeros[2];

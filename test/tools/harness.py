@@ -142,7 +142,7 @@ def cache():
 
 def real_program(name):
     """Returns the program's source directory, downloading the sources if necessary."""
-    return pathlib.Path(must([ROOT / "utils/dev/real-programs/get", name]).out.strip())
+    return pathlib.Path(must([ROOT / "test/dev/real-programs/get", name]).out.strip())
 
 
 def parser(description):

@@ -15,7 +15,7 @@ add_custom_command(OUTPUT ${REPORT}
 # Everything but main(), so that the unit tests can link it.
 add_library(driver OBJECT ${DRIVER_SOURCES} ${REPORT})
 add_executable(transver commands/Main.cpp $<TARGET_OBJECTS:driver> $<TARGET_OBJECTS:api> $<TARGET_OBJECTS:automaton>)
-link_llvm_parts(transver support object symbolize)
+link_clang_parts(transver)
 precompile(driver ${LLVM_HEADERS} driver/adapters/Engine.h driver/result/Result.h llvm/Object/Binary.h)
 by_folder(driver ${DRIVER_SOURCES})
 optimize_lightly(driver)
@@ -42,7 +42,9 @@ set_target_properties(transver-cc PROPERTIES
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
 by_folder(transver-cc ${CC_SOURCES})
 optimize_lightly(transver-cc)
-add_dependencies(transver-cc transver-loader)
+add_library(transver-roots MODULE ../roots/KeepRoots.cpp)
+install(TARGETS transver-roots LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR})
+add_dependencies(transver-cc transver-loader transver-roots transver_rt)
 # CMake looks for these tools next to the compiler, with the same name prefix. Otherwise it may find those of another
 # LLVM version, which cannot read our -flto objects.
 foreach(tool llvm-ar llvm-ranlib)

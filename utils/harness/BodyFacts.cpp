@@ -4,6 +4,7 @@
 #include "harness/BodyFacts.h"
 #include "harness/api/Conventions.h"
 #include "harness/api/Names.h"
+#include "shared/Wildcards.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/ASTContext.h"
@@ -114,8 +115,8 @@ private:
 
   bool mayCreateFile(const CallExpr &Call) const {
     if (!Call.getDirectCallee() || Call.getNumArgs() < 2 ||
-        !api::matches(calledName(Call),
-                      "fopen fopen64 freopen open open64 openat creat"))
+        !matchesAny(calledName(Call),
+                    "fopen fopen64 freopen open open64 openat creat"))
       return false;
     const Expr *Mode = Call.getArg(
         std::min(1u + (calledName(Call) == "openat"), Call.getNumArgs() - 1));
@@ -277,7 +278,7 @@ private:
   /// Returns true if \p Call is like `memcpy(to, p, sizeof *p)`, and \p Argument is
   /// such a `p` that points to a struct.
   static bool coversOneRecord(const CallExpr &Call, const Expr &Argument) {
-    if (!api::matches(calledName(Call), "memcpy memmove memcmp") ||
+    if (!matchesAny(calledName(Call), "memcpy memmove memcmp") ||
         Call.getNumArgs() != 3)
       return false;
     const auto *Size =

@@ -4,6 +4,7 @@
 #include "harness/DescribeInterface.h"
 #include "harness/BodyFacts.h"
 #include "harness/api/Names.h"
+#include "shared/Wildcards.h"
 #include "support/Compat.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/SetVector.h"
@@ -111,8 +112,7 @@ public:
             "#include " + (Text.take_front() == "<"
                                ? Text.split('>').first.str() + ">"
                                : '"' + pathOf(Header) + '"');
-        if (api::matches(Line, "*.h> *.h\"") &&
-            !llvm::is_contained(Lines, Line))
+        if (matchesAny(Line, "*.h> *.h\"") && !llvm::is_contained(Lines, Line))
           Lines.push_back(Line);
         continue;
       }
@@ -138,8 +138,8 @@ private:
     const StringRef Name = SM.getFilename(At);
     const auto [Known, IsNew] = RealPaths.try_emplace(Name);
     if (SmallString<128> Path; IsNew)
-      Known->second = llvm::json::fixUTF8(
-          llvm::sys::fs::real_path(Name, Path) ? Name : Path.str());
+      Known->second =
+          (llvm::sys::fs::real_path(Name, Path) ? Name : Path.str()).str();
     return Known->second;
   }
 
@@ -162,13 +162,13 @@ private:
                                                Context.getPrintingPolicy());
     if (Result.Spelling == "struct __va_list_tag *@")
       Result.Spelling = "__builtin_va_list @";
-    if (api::matches(Result.Spelling, "*(unnamed* *(anonymous* *va_list*") ||
+    if (matchesAny(Result.Spelling, "*(unnamed* *(anonymous* *va_list*") ||
         T->isVariablyModifiedType())
       return Result;
     // This integer is really a pointer, which a caller cannot make up.
     for (const auto *Typedef = T->getAs<TypedefType>(); Typedef;
          Typedef = Typedef->desugar()->getAs<TypedefType>())
-      if (api::matches(Typedef->getDecl()->getName(), "pthread_t thrd_t"))
+      if (matchesAny(Typedef->getDecl()->getName(), "pthread_t thrd_t"))
         return Result;
     if (const auto *Typedef = T->getAs<TypedefType>())
       Result.Name = Typedef->getDecl()->getNameAsString();

@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "harness/FunctionIndex.h"
-#include "harness/HiddenFaults.h"
+#include "automaton/Embedded.h"
+#include "automaton/PropertyFinder.h"
+#include "harness/HandOver.h"
 #include "harness/ParameterConventions.h"
+#include "shared/Serialize.h"
 #include "support/Reached.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/Expr.h"
@@ -11,6 +14,7 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/xxhash.h"
+#include <set>
 
 using namespace clang;
 
@@ -23,14 +27,7 @@ public:
          llvm::ArrayRef<Ignored> Suppressions)
       : Context(Context), Tokens(Tokens), Suppressions(Suppressions) {}
 
-  std::string run(llvm::ArrayRef<StatedPrecondition> Preconditions) {
-    const std::string Stated =
-        emitPreconditionFunctions(Context, Preconditions);
-    llvm::DenseMap<const Decl *, llvm::json::Array> Required;
-    for (const StatedPrecondition &N : Preconditions)
-      if (const FunctionDecl *F = declarationFor(N, Context))
-        Required[F->getCanonicalDecl()].push_back(
-            llvm::json::fixUTF8(N.Condition));
+  std::string run(const std::vector<Requirement> &Requirements) {
     std::vector<const FunctionDecl *> Functions;
     std::string Around;
     TokenIndex At = 0;
@@ -56,7 +53,22 @@ public:
     llvm::raw_string_ostream OS(Text);
     llvm::json::OStream JSON(OS);
     JSON.objectBegin();
-    JSON.attribute("stated", llvm::json::fixUTF8(Stated));
+    JSON.attribute("stated", serialization::write(Requirements));
+    std::string Whole = llvm::utohexstr(AroundHash);
+    for (const FunctionDecl *F : Functions)
+      addIgnored(*F, Whole += llvm::utohexstr(TextOf[F]));
+    JSON.attribute("key", llvm::utohexstr(llvm::xxHash64(Whole)));
+    JSON.attributeArray("exports", [&] {
+      for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+        if (isExported(*D))
+          JSON.object([&] {
+            JSON.attribute("name", cast<NamedDecl>(D)->getName());
+            addLinkage(*D, JSON);
+          });
+    });
+    JSON.attribute("mistakes",
+                   serialization::write(mistakesIn(
+                       Suppressions, propertyNames(propertyDirectories()))));
     llvm::MapVector<const Decl *, int64_t> Bodies;
     JSON.attributeArray("functions", [&] {
       for (const FunctionDecl *F : Functions)
@@ -64,19 +76,19 @@ public:
           PresumedLoc Place =
               Context.getSourceManager().getPresumedLoc(F->getLocation());
           JSON.attribute("name", F->getName());
-          JSON.attribute("file", Place.isValid()
-                                     ? llvm::json::fixUTF8(Place.getFilename())
-                                     : std::string());
+          JSON.attribute("file",
+                         serialization::write(std::string(
+                             Place.isValid() ? Place.getFilename() : "")));
           JSON.attribute("line",
                          Place.isValid() ? int64_t(Place.getLine()) : 0);
           JSON.attribute("key", keyOf(*F, AroundHash));
           JSON.attribute("code", keyOf(*F, hashUsedDeclarations(*F)));
           JSON.attribute("ignores", ignoresOf(*F));
-          JSON.attribute("unseen", findHiddenFaults(*F));
+          addLinkage(*F, JSON);
+          JSON.attribute("returnsPointer", mayReturnPointer(*F));
           if (hasUnknownCallers(*F))
-            JSON.attribute("conventions", describeParameterConventions(*F));
-          JSON.attribute("requires",
-                         std::move(Required[F->getCanonicalDecl()]));
+            JSON.attribute("conventions",
+                           describeParameterConventions(*F, Requirements));
           // Incremental checking compares these ranges with the changed lines.
           JSON.attributeArray("reaches", [&] {
             for (const Decl *D : reachedBy(*F))
@@ -102,7 +114,55 @@ private:
     return *Known->second;
   }
 
-  Decls reachedBy(const FunctionDecl &F) {
+  static bool isExported(const Decl &D) {
+    if (const auto *F = dyn_cast<FunctionDecl>(&D))
+      return F->doesThisDeclarationHaveABody() && F->getIdentifier() &&
+             F->isExternallyVisible() &&
+             (!F->isInlined() || F->isInlineDefinitionExternallyVisible());
+    const auto *V = dyn_cast<VarDecl>(&D);
+    return V && V->isExternallyVisible() && V->isThisDeclarationADefinition();
+  }
+
+  void addLinkage(const Decl &Root, llvm::json::OStream &JSON) {
+    std::set<StringRef> Imports;
+    bool Leaves = false;
+    for (const Decl *D : reachedBy(Root)) {
+      const auto [Known, IsNew] = Needs.try_emplace(D);
+      if (IsNew)
+        Known->second = {importsOf(*D),
+                         isa<FunctionDecl>(D) &&
+                             mayLeavePointer(*cast<FunctionDecl>(D))};
+      Imports.insert(Known->second.first.begin(), Known->second.first.end());
+      Leaves |= Known->second.second;
+    }
+    JSON.attribute("imports", llvm::json::Array(Imports));
+    JSON.attribute("leavesPointer", Leaves);
+  }
+
+  /// Returns the names in \p D that the linker may resolve to another unit.
+  static std::vector<StringRef> importsOf(const Decl &D) {
+    std::vector<StringRef> Names;
+    const auto *Var = dyn_cast<VarDecl>(&D);
+    std::vector<const Stmt *> Work = {Var ? Var->getAnyInitializer()
+                                          : D.getBody()};
+    for (size_t I = 0; I < Work.size(); ++I) {
+      if (!Work[I])
+        continue;
+      llvm::append_range(Work, Work[I]->children());
+      const auto *Name = dyn_cast<DeclRefExpr>(Work[I]);
+      const ValueDecl *Used = Name ? Name->getDecl() : nullptr;
+      if (!Used || !isa<FunctionDecl, VarDecl>(Used) ||
+          !Used->isExternallyVisible())
+        continue;
+      if (Used->isWeak() ||
+          llvm::none_of(Used->redecls(),
+                        [](const Decl *Each) { return isExported(*Each); }))
+        Names.push_back(Used->getName());
+    }
+    return Names;
+  }
+
+  Decls reachedBy(const Decl &F) {
     Decls Reached;
     Reached.insert(&F);
     for (unsigned I = 0; I < Reached.size(); ++I) {
@@ -176,7 +236,8 @@ private:
     if (Begin.isInvalid() || End.isInvalid())
       return JSON.object([] {});
     JSON.object([&] {
-      JSON.attribute("file", llvm::json::fixUTF8(Begin.getFilename()));
+      JSON.attribute("file",
+                     serialization::write(std::string(Begin.getFilename())));
       JSON.attribute("first", int64_t(Begin.getLine()));
       JSON.attribute("last", int64_t(End.getLine()));
     });
@@ -230,14 +291,16 @@ private:
   /// The hashes of the tokens of each body, and of its output of addFacts().
   llvm::DenseMap<const Decl *, uint64_t> TextOf, FactsOf;
   llvm::DenseMap<const Decl *, std::unique_ptr<Decls>> Named;
+  /// The results of importsOf() and mayLeavePointer().
+  llvm::DenseMap<const Decl *, std::pair<std::vector<StringRef>, bool>> Needs;
 };
 
 } // namespace
 
 std::string listFunctions(ASTContext &Context, const TokenBuffer &Tokens,
                           llvm::ArrayRef<Ignored> Suppressions,
-                          llvm::ArrayRef<StatedPrecondition> Preconditions) {
-  return Lister(Context, Tokens, Suppressions).run(Preconditions);
+                          const std::vector<Requirement> &Requirements) {
+  return Lister(Context, Tokens, Suppressions).run(Requirements);
 }
 
 } // namespace transver

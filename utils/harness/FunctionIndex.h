@@ -4,6 +4,7 @@
 #ifndef TRANSVER_HARNESS_FUNCTIONINDEX_H
 #define TRANSVER_HARNESS_FUNCTIONINDEX_H
 
+#include "passes/entry/Requirements.h"
 #include "support/source/Ignored.h"
 #include "support/source/TokenBuffer.h"
 #include "clang/AST/ASTContext.h"
@@ -18,17 +19,19 @@ namespace transver {
 ///   key                a hash of its reachable code and of all declarations
 ///   code               a hash of its reachable code and of the declarations it uses
 ///   ignores            its suppressions
-///   unseen             the faults that its LLVM IR hides (HiddenFaults.h)
 ///   conventions        only if it is public: see ParameterConventions.h
-///   requires           the preconditions that the user has stated for it
 ///   reaches            itself and the reachable functions, as indices of `bodies`
+///   imports            the names that this code needs from other units
+///   leavesPointer      see HandOver.h; true if it holds of any of this code
+///   returnsPointer     likewise, of the function itself
 ///
 /// The array `bodies` has the `file`, and the `first` and `last` line, of each.
-/// The string `stated` is emitPreconditionFunctions() applied to \p
-/// Preconditions.
+/// The array `exports` has the `name`, `imports` and `leavesPointer` of each definition
+/// with external linkage. `key` is a hash of the whole unit, `stated` is \p Requirements,
+/// and `mistakes` is mistakesIn() applied to \p Suppressions.
 std::string listFunctions(clang::ASTContext &Context, const TokenBuffer &Tokens,
                           llvm::ArrayRef<Ignored> Suppressions,
-                          llvm::ArrayRef<StatedPrecondition> Preconditions);
+                          const std::vector<Requirement> &Requirements);
 
 } // namespace transver
 

@@ -4,6 +4,7 @@
 #include "frontend/Job.h"
 #include "harness/DescribeInterface.h"
 #include "harness/FunctionIndex.h"
+#include "harness/StatedConditions.h"
 #include "harness/api/Harness.h"
 
 using namespace clang;
@@ -15,8 +16,10 @@ bool transverRunModule(Job &J) {
       describeInterface(*J.Context, *J.Tokens, J.Opts.Preconditions);
   Unit.Conventions = J.Opts.Conventions;
   if (J.Opts.Harness == HarnessKind::None) {
-    J.New.Text = listFunctions(*J.Context, *J.Tokens, J.Opts.IgnoreRules,
-                               J.Opts.Preconditions);
+    J.New.Text =
+        listFunctions(*J.Context, *J.Tokens, J.Opts.IgnoreRules,
+                      parseRequirements(J.Opts.Preconditions, *J.Context,
+                                        J.CI.getPreprocessor()));
     llvm::raw_string_ostream(J.New.Text) << toJSON(Unit) << '\n';
     return true;
   }

@@ -59,22 +59,32 @@ bool hasUnknownCallers(const FunctionDecl &F) {
           llvm::sys::path::extension(Place.getFilename()) == ".h");
 }
 
-llvm::json::Object describeParameterConventions(const FunctionDecl &F) {
-  llvm::json::Array Lengths, Admissible{NoAliasCondition};
-  llvm::json::Object Bounds;
+llvm::json::Object describeParameterConventions(const FunctionDecl &F,
+                                                ArrayRef<Requirement> Stated) {
+  llvm::json::Array Bounded, Admissible{NoAliasCondition};
+  const bool HasStatedSize = llvm::any_of(Stated, [&](const Requirement &R) {
+    return R.Function == F.getName() &&
+           (R.Kind == Requirement::Elements || R.Kind == Requirement::Bytes);
+  });
   for (const ParmVarDecl *P : F.parameters()) {
     const std::string Name = P->getNameAsString();
-    if (suggestsLength(*P))
-      Lengths.push_back(Name);
     if (!P->getType()->isPointerType())
       continue;
     Admissible.push_back(nonNullCondition(Name));
     const ParmVarDecl *Bound =
         findBoundParameter(F, P->getFunctionScopeIndex());
-    if (Bound)
-      Bounds[Name] = Bound->getNameAsString();
-    else
+    if (Bound) {
+      Bounded.push_back(Name);
+      if (Bound->getType()->isPointerType())
+        Bounded.push_back(Bound->getNameAsString());
+    } else {
       Admissible.push_back(stringCondition(Name));
+      // Text has no fixed size.
+      if (!HasStatedSize &&
+          !F.getASTContext().hasSameUnqualifiedType(
+              P->getType()->getPointeeType(), F.getASTContext().CharTy))
+        Admissible.push_back(extentCondition("*", Name));
+    }
     // Several pointers may share a length, as in memcpy().
     for (const ParmVarDecl *Length : F.parameters())
       if (Bound ? Length == Bound : suggestsLength(*Length))
@@ -83,8 +93,7 @@ llvm::json::Object describeParameterConventions(const FunctionDecl &F) {
     if (Bound && !P->getType()->getPointeeType()->isRecordType())
       Admissible.push_back(Bound->getNameAsString() + NonNegativeRelation);
   }
-  return llvm::json::Object{{"lengths", std::move(Lengths)},
-                            {"bounds", std::move(Bounds)},
+  return llvm::json::Object{{"bounded", std::move(Bounded)},
                             {"admissible", std::move(Admissible)}};
 }
 

@@ -4,6 +4,7 @@
 #ifndef TRANSVER_HARNESS_PARAMETERCONVENTIONS_H
 #define TRANSVER_HARNESS_PARAMETERCONVENTIONS_H
 
+#include "passes/entry/Requirements.h"
 #include "clang/AST/Decl.h"
 #include "llvm/Support/JSON.h"
 
@@ -15,10 +16,13 @@ bool hasUnknownCallers(const clang::FunctionDecl &F);
 
 /// Guesses from types, names and positions how the parameters of \p F relate:
 ///
-///   lengths     the parameters that look like a length or a pointer to one
-///   bounds      maps a pointer parameter to its length or end parameter
-///   admissible  the conventional ones among the candidates of Conditions.h
-llvm::json::Object describeParameterConventions(const clang::FunctionDecl &F);
+///   bounded     the pointers that have a length or an end, and those ends
+///   admissible  the conventional ones among the candidates of Conditions.h; `*` is a number
+///
+/// A function for which one of \p Stated gives a size needs no other fixed size.
+llvm::json::Object
+describeParameterConventions(const clang::FunctionDecl &F,
+                             llvm::ArrayRef<Requirement> Stated);
 
 } // namespace transver
 

@@ -55,6 +55,9 @@ enum { capacity = 62 };
 enum { independent = 7, usual_max = 62, max = 1 << 21 };
 char *__model_words[capacity + 1];
 int __model_arguments(void) {
+#ifdef __MODEL_IS_COMPANION
+  __model_has_arguments = 1;
+#endif
   char **const all = __model_words;
   GUESSES(1);
   const int any = __VERIFIER_nondet_int();

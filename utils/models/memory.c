@@ -4,6 +4,8 @@
 #include "models.h"
 #include <stdlib.h>
 
+_Bool __model_has_arguments = 0;
+
 void *__model_block(size_t size) { return (malloc)(size); }
 #ifndef __MODEL_IS_COMPANION /* plugin/passes/link/companion.c has one that never fails */
 void *__model_pages(size_t size) { return (calloc)(size, 1); }

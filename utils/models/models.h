@@ -62,6 +62,16 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 #define EIGHT_TIMES(...) \
   __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__
 
+/* Likewise, but only where the user chooses the bound. */
+#ifdef __MODEL_IS_COMPANION
+#define UNROLLED EIGHT_TIMES
+#else
+#define UNROLLED(...) __VA_ARGS__
+#endif
+
+/* In a companion, whether main() has got arguments. */
+extern _Bool __model_has_arguments;
+
 /* Marks a model limit: if CONDITION holds, the real function may do more than the model does. A
  * program that can reach a limit is not proved safe, and WHAT names the limit in the report
  * (plugin/shared/ModelLimits.h). Execution continues, so violations can still be found. */

@@ -39,20 +39,6 @@ if(TRANSVER_HAS_HANG_DETECTOR)
   endif()
 endif()
 
-# The memory-checking allocator. Programs link it as an object file, because a linker may be set to hide the
-# symbols of an archive. Uninstrumented programs preload it as a library.
-add_library(transver_memory MODULE allocator/allocator.c)
-add_library(transver_watch OBJECT allocator/allocator.c)
-foreach(target transver_memory transver_watch)
-  target_compile_options(${target} PRIVATE -O2 -fno-builtin)
-endforeach()
-set(WATCH ${CMAKE_BINARY_DIR}/lib/transver_memory.o)
-add_custom_command(OUTPUT ${WATCH} COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_OBJECTS:transver_watch> ${WATCH}
-  DEPENDS transver_watch $<TARGET_OBJECTS:transver_watch> VERBATIM)
-add_custom_target(watch ALL DEPENDS ${WATCH})
-install(TARGETS transver_memory LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR})
-install(FILES ${WATCH} DESTINATION ${CMAKE_INSTALL_LIBDIR})
-
 # Runs generated harnesses under libFuzzer. It replaces malloc(), so it is linked as a whole. It reads the registers of
 # a faulting thread, which depends on the processor.
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|aarch64")

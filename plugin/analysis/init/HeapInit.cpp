@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/init/HeapInit.h"
-#include "analysis/init/AggregateInit.h"
+#include "analysis/init/UntrackedLocals.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/ast/Children.h"
@@ -209,15 +209,12 @@ private:
 
 class MemoryFinder : public Visitor {
 public:
-  explicit MemoryFinder(const llvm::DenseSet<const Expr *> &Ignored)
-      : Ignored(Ignored) {}
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
-    if (F && Block.empty() && !Ignored.count(E) && !hasOwnBody(*F) &&
-        mayReturnUninitialized(*F))
+    if (F && Block.empty() && !hasOwnBody(*F) && mayReturnUninitialized(*F))
       Block = "the memory from '" + F->getNameAsString() + "'";
     return true;
   }
@@ -264,11 +261,6 @@ public:
   bool VisitAsmStmt(AsmStmt *) override { return Reads = true; }
   bool VisitStmt(Stmt *S) override {
     Reads |= isa<AtomicExpr>(S);
-    // Writing a whole struct does not write its flexible array member.
-    if (const auto *Member = dyn_cast<MemberExpr>(S);
-        Member && !Ignored.empty() &&
-        Member->getType()->isIncompleteArrayType())
-      Block = "a flexible array member";
     if (isa<VAArgExpr>(S)) { // va_arg may read past the last argument.
       Block = "the argument read by 'va_arg'";
       Reads = true;
@@ -278,7 +270,6 @@ public:
   std::string found() const { return Reads ? Block : ""; }
 
 private:
-  const llvm::DenseSet<const Expr *> &Ignored;
   llvm::DenseSet<const Stmt *> Unevaluated;
   std::string Block;
   bool Reads = false;
@@ -287,12 +278,10 @@ private:
   }
 };
 
-} // namespace
-
-std::string
-findUninitializedMemory(const Decls &Code,
-                        const llvm::DenseSet<const Expr *> &Ignored) {
-  MemoryFinder Finder(Ignored);
+/// Returns a description of uninitialized memory that \p Code may read, such as "the memory from
+/// 'malloc'", or an empty string.
+std::string findUninitializedMemory(const Decls &Code) {
+  MemoryFinder Finder;
   for (const Decl *D : Code)
     Finder.TraverseDecl(const_cast<Decl *>(D));
   if (Code.empty() || !Finder.found().empty())
@@ -304,8 +293,9 @@ findUninitializedMemory(const Decls &Code,
   return Padding.found();
 }
 
-std::string findUntrackedUninitRead(ASTContext &Context,
-                                    const KnownValues *Known, bool IsOpen) {
+} // namespace
+
+std::string findUntrackedUninitRead(ASTContext &Context, bool IsOpen) {
   const FunctionDecl *Main = nullptr;
   // Whether the program has constructor or destructor functions.
   bool RunsOthers = false;
@@ -322,10 +312,14 @@ std::string findUntrackedUninitRead(ASTContext &Context,
   else
     for (const Decl *D : Context.getTranslationUnitDecl()->decls())
       Code.insert(D);
-  const AggregateInitResult Reads = analyzeAggregateInit(Code, Context, Known);
-  std::string Found = Reads.Variable;
+  std::string Found;
+  for (const Decl *D : Code)
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && Found.empty() && F->doesThisDeclarationHaveABody() &&
+        !isModelCode(*F))
+      Found = findUntrackedLocal(*F);
   if (Found.empty())
-    Found = findUninitializedMemory(Code, Reads.Allocators);
+    Found = findUninitializedMemory(Code);
   return Found.empty() ? ""
                        : "whether " + Found + " is initialized is not checked";
 }

@@ -15,7 +15,6 @@
 #ifndef TRANSVER_ANALYSIS_INIT_HEAPINIT_H
 #define TRANSVER_ANALYSIS_INIT_HEAPINIT_H
 
-#include "support/Fits.h"
 #include "support/Reached.h"
 #include "clang/AST/Expr.h"
 #include "llvm/ADT/DenseSet.h"
@@ -23,24 +22,13 @@
 
 namespace transver {
 
-/// Checks whether the function bodies and initializers in \p Code may read
-/// uninitialized memory. Returns a description of that memory, such as "the
-/// memory from 'malloc'", or an empty string if there is none.
-///
-/// \p Ignored lists the calls whose memory is known to be written before it is
-/// read. A call is identified by its callee: the `malloc` in `malloc(n)`.
-std::string
-findUninitializedMemory(const Decls &Code,
-                        const llvm::DenseSet<const clang::Expr *> &Ignored);
-
 /// Returns a soundness caveat if the program may read an uninitialized object
 /// that is not a local scalar variable, and an empty string otherwise. The
 /// initialization test ASSIGNED tracks only local scalars and treats all other
-/// objects as initialized. \p Known, the result of the value analysis, may be
-/// null.
+/// objects as initialized.
 /// \p IsOpen means that other units may call any function.
 std::string findUntrackedUninitRead(clang::ASTContext &Context,
-                                    const KnownValues *Known,
+
                                     bool IsOpen = false);
 
 } // namespace transver

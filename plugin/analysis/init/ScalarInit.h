@@ -11,7 +11,7 @@
 // counts as initialized once it is assigned or its address is taken.
 //
 // Unions, arrays, and variables that are used other than by a read, a write or
-// `&` (for example by `asm` or `va_start`) have no cells; see AggregateInit.h.
+// `&` (for example by `asm` or `va_start`) have no cells; see UntrackedLocals.h.
 //
 //===----------------------------------------------------------------------===//
 

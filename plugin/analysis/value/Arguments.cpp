@@ -4,7 +4,7 @@
 #include "analysis/value/Arguments.h"
 #include "analysis/effects/PointsTo.h"
 #include "analysis/value/IntervalTransfer.h"
-#include "analysis/value/Memory.h"
+#include "analysis/value/MemoryFacts.h"
 #include "support/Formats.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"

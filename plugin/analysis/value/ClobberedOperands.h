@@ -17,7 +17,7 @@
 #ifndef TRANSVER_ANALYSIS_VALUE_CLOBBEREDOPERANDS_H
 #define TRANSVER_ANALYSIS_VALUE_CLOBBEREDOPERANDS_H
 
-#include "analysis/value/Memory.h"
+#include "analysis/value/MemoryFacts.h"
 
 namespace transver {
 

@@ -79,7 +79,7 @@ FunctionIntervals::FunctionIntervals(const FunctionDecl &F,
                                      const CallContext &Caller,
                                      const MemoryRules *Memory)
     : F(F), Context(F.getASTContext()), Globals(Globals), Caller(Caller),
-      Memory(Memory), C(CFA::build(F, Context)),
+      C(CFA::build(F, Context)),
       Values(Context, Globals, Returned, isModelCode(F)) {
   Scanner Body;
   Body.TraverseStmt(F.getBody());
@@ -269,7 +269,7 @@ void FunctionIntervals::forEachCall(CallHandler OnCall) const {
     if (!States.empty())
       for (const Expr *Argument : Call.arguments())
         Arguments.push_back(Values.valueOf(Argument, *States[E.From]));
-    OnCall(Call, Arguments, {});
+    OnCall(Call, Arguments);
   }
 }
 
@@ -290,34 +290,17 @@ llvm::DenseSet<const Stmt *> FunctionIntervals::findInputLoops() const {
     Local.MutableGlobals.insert(V);
   for (const Edge &E : C->Edges)
     if (States[E.From])
-      recordOperands(E, Values, *States[E.From], nullptr, isModelCode(F),
-                     Local);
+      recordOperands(E, Values, *States[E.From], isModelCode(F), Local);
   return loopsTakingInput(*F.getBody(), Context, Local);
 }
 
-/// Returns true if \p Call calls a library model whose parameter \p I has the
-/// type `const char *`.
-static bool isModelStringParameter(const CallExpr &Call, unsigned I) {
-  const FunctionDecl *F = Call.getDirectCallee(), *Body = nullptr;
-  if (!F || !F->hasBody(Body) || !isModelCode(*Body) || I >= F->getNumParams())
-    return false;
-  const QualType T = F->getParamDecl(I)->getType()->getPointeeType();
-  return !T.isNull() && T->isCharType() && T.isConstQualified();
-}
-
 void FunctionIntervals::record(KnownValues &Known, CallHandler OnCall,
-                               const ValueDumps &Dumps) const {
-  assert(Memory && "the buffer bounds analysis needs the memory rules");
+                               raw_ostream *Dump) const {
   if (States.empty())
     return forEachCall(OnCall);
   recordLoopHeads(Known);
-  BufferBounds Buffers(*C, Context, Values, States, *Memory);
-  Buffers.run(Caller.Bounds, Caller.IsProgramEntry);
-  Buffers.record(Known);
-  if (Dumps.Intervals && dataflow::shouldPrint(F))
-    dataflow::print(*Dumps.Intervals, *C, *this, States);
-  if (Dumps.Buffers && dataflow::shouldPrint(F))
-    Buffers.print(*Dumps.Buffers);
+  if (Dump && dataflow::shouldPrint(F))
+    dataflow::print(*Dump, *C, *this, States);
 
   // A node with several edges is unreachable only if all of them are.
   for (const Edge &E : C->Edges)
@@ -332,25 +315,17 @@ void FunctionIntervals::record(KnownValues &Known, CallHandler OnCall,
     if (!States[E.From])
       continue;
     Known.Unreachable.erase(E.Op.Node);
-    recordOperands(E, Values, Counters.before(E), &Buffers, isModelCode(F),
-                   Known);
+    recordOperands(E, Values, Counters.before(E), isModelCode(F), Known);
     if (E.Op.K != Operation::Kind::Call)
       continue;
     const auto &Call = *cast<CallExpr>(E.Op.Node);
     for (const VarDecl *V : Values.trackedGlobals())
       if (Values.mayChange(Call, *V))
         Known.ChangedByCall.insert({&Call, V});
-    if (Buffers.isSafeCall(Call, E))
-      continue;
     std::vector<AbstractValue> Arguments;
-    for (const Expr *Argument : Call.arguments()) {
+    for (const Expr *Argument : Call.arguments())
       Arguments.push_back(Values.evaluateArgument(Argument, *States[E.From]));
-      // A library model does not write to a string that it takes as const.
-      Arguments.back().IsString |=
-          isModelStringParameter(Call, Arguments.size() - 1) &&
-          Buffers.isString(*Argument, E);
-    }
-    OnCall(Call, Arguments, Buffers.argumentBounds(Call, E));
+    OnCall(Call, Arguments);
   }
 }
 

@@ -14,8 +14,9 @@
 #define TRANSVER_ANALYSIS_VALUE_FUNCTIONINTERVALS_H
 
 #include "analysis/dataflow/Dataflow.h"
-#include "analysis/value/BufferBounds.h"
 #include "analysis/value/IntervalAnalysis.h"
+#include "analysis/value/IntervalTransfer.h"
+#include "analysis/value/MemoryFacts.h"
 #include "analysis/value/Widening.h"
 #include <optional>
 
@@ -26,7 +27,6 @@ struct CallContext {
   /// The abstract value of each parameter. If the vector is shorter than the
   /// parameter list, the remaining parameters may have any value.
   std::vector<AbstractValue> Arguments;
-  PassedBounds Bounds;
   /// The function is `main`, and its parameters are the real argc and argv.
   bool IsProgramEntry = false;
   /// The strings in argv keep their terminators until the program ends.
@@ -37,8 +37,7 @@ using GlobalIntervals = llvm::DenseMap<const clang::VarDecl *, AbstractValue>;
 
 class FunctionIntervals {
 public:
-  /// Analyzes \p F. All arguments must outlive this object. \p Memory may be
-  /// null unless record() is called.
+  /// Analyzes \p F. All arguments must outlive this object. \p Memory may be null.
   FunctionIntervals(const clang::FunctionDecl &F, const GlobalValues &Globals,
                     const ReturnedValues &Returned, const CallContext &Caller,
                     const MemoryRules *Memory);
@@ -51,17 +50,16 @@ public:
   /// function may read them: at calls and returns, or everywhere if there are signal handlers.
   void joinVisibleGlobals(GlobalIntervals &Into) const;
 
-  using CallHandler = llvm::function_ref<void(
-      const clang::CallExpr &, llvm::ArrayRef<AbstractValue>, PassedBounds)>;
+  using CallHandler = llvm::function_ref<void(const clang::CallExpr &,
+                                              llvm::ArrayRef<AbstractValue>)>;
 
-  /// Calls \p OnCall for each reachable call, without bounds. The arguments are empty if they are unknown.
+  /// Calls \p OnCall for each reachable call. The arguments are empty if they are unknown.
   void forEachCall(CallHandler OnCall) const;
 
-  /// Runs the buffer bounds analysis and adds the results of both analyses to
-  /// \p Known. Calls \p OnCall with the arguments of each reachable call,
-  /// except for library calls that are proved safe.
+  /// Adds the results to \p Known, and calls \p OnCall with the arguments of each reachable call.
+  /// Prints the states to \p Dump unless that is null.
   void record(KnownValues &Known, CallHandler OnCall,
-              const ValueDumps &Dumps) const;
+              llvm::raw_ostream *Dump) const;
 
   // The interface to the dataflow solver.
   using State = ValueState;
@@ -85,7 +83,6 @@ private:
   clang::ASTContext &Context;
   const GlobalValues &Globals;
   const CallContext &Caller;
-  const MemoryRules *const Memory;
   const std::unique_ptr<CFA> C;
   IntervalTransfer Values;
   /// The tracked variables, in the order of their values in a State.

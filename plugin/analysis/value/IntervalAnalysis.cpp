@@ -67,7 +67,7 @@ public:
     Globals.KeepsBuffers = Memory.KeepsBuffers;
   }
 
-  KnownValues run(const FunctionDecl *Sample, const ValueDumps &Dumps) {
+  KnownValues run(const FunctionDecl *Sample, raw_ostream *Dump) {
     Known.HasAsyncCode = Memory.IsOpen;
     Known.MayRereadInput = mayRereadInput(Context);
     if (!Known.MayRereadInput)
@@ -80,7 +80,7 @@ public:
     inferGlobalInvariants();
     if (!Sample)
       inferNonNull(Order);
-    recordFunctions(Order, Sample, Dumps);
+    recordFunctions(Order, Sample, Dump);
     for (const auto &[V, Global] : Globals.Mutable)
       Known.MutableGlobals.insert(V);
     return std::move(Known);
@@ -96,7 +96,7 @@ private:
   void addNonNullArguments(const FunctionDecl &F, CallContext &Caller) const;
   bool hasOnlyKnownCalls(const FunctionDecl &F) const;
   void recordFunctions(ArrayRef<const FunctionDecl *> Order,
-                       const FunctionDecl *Sample, const ValueDumps &Dumps);
+                       const FunctionDecl *Sample, raw_ostream *Dump);
   void addExternalCalls(const FunctionDecl &F, CallContext &Caller) const;
   bool hasOnlyDirectCalls(const FunctionDecl &F) const;
 
@@ -385,7 +385,7 @@ void UnitIntervals::inferNonNull(ArrayRef<const FunctionDecl *> Order) {
   }
   const CallGraph &Graph = CallGraph::get(Unit);
   const auto CheckCall = [&](const CallExpr &Call,
-                             ArrayRef<AbstractValue> Arguments, PassedBounds) {
+                             ArrayRef<AbstractValue> Arguments) {
     for (unsigned Index : Graph.definitionsOf(Graph.nodeOf(Call))) {
       const FunctionDecl *Callee =
           Unit.Functions[Index].Decl->getCanonicalDecl();
@@ -456,7 +456,7 @@ void UnitIntervals::addExternalCalls(const FunctionDecl &F,
 
 void UnitIntervals::recordFunctions(ArrayRef<const FunctionDecl *> Order,
                                     const FunctionDecl *Sample,
-                                    const ValueDumps &Dumps) {
+                                    raw_ostream *Dump) {
   const bool StringsIntact =
       IsWholeProgram && !Scan.HasAssembly && preservesArgumentStrings(Context);
   llvm::DenseSet<const FunctionDecl *> Done;
@@ -469,9 +469,6 @@ void UnitIntervals::recordFunctions(ArrayRef<const FunctionDecl *> Order,
         llvm::all_of(callersOf(*F),
                      [&](const FunctionDecl *G) { return G && Done.count(G); });
     const auto Called = Calls.find(Canonical);
-    // A function without a recorded call is marked unreachable. That includes a
-    // library model whose calls were all proved safe, since its checks cannot
-    // fail.
     if (SawAllCalls && Called == Calls.end() && F != Sample &&
         !Scan.HasAssembly) {
       const std::unique_ptr<CFA> C = CFA::build(*F, Context);
@@ -488,35 +485,31 @@ void UnitIntervals::recordFunctions(ArrayRef<const FunctionDecl *> Order,
     addExternalCalls(*F, Caller);
     addNonNullArguments(*F, Caller);
     const auto JoinCall = [&](const CallExpr &Call,
-                              ArrayRef<AbstractValue> Arguments,
-                              PassedBounds Bounds) {
+                              ArrayRef<AbstractValue> Arguments) {
       const FunctionDecl *Callee = Call.getDirectCallee();
       if (!Callee)
         return;
-      if (F == Sample || !matchesParameters(Call)) {
+      if (F == Sample || !matchesParameters(Call))
         Arguments = {};
-        Bounds = {};
-      }
       const auto [At, IsFirst] = Calls.try_emplace(Callee->getCanonicalDecl());
       CallContext &Joined = At->second;
       if (IsFirst)
-        Joined = {Arguments.vec(), Bounds};
-      Joined.Bounds.join(Bounds);
+        Joined.Arguments = Arguments.vec();
       Joined.Arguments.resize(
           std::min(Joined.Arguments.size(), Arguments.size()), {0, 0});
       for (size_t I = 0; I < Joined.Arguments.size(); ++I)
         Joined.Arguments[I] = Joined.Arguments[I].join(Arguments[I]);
     };
     FunctionIntervals(*F, Globals, Returned, Caller, &Memory)
-        .record(Known, JoinCall, Dumps);
+        .record(Known, JoinCall, Dump);
   }
 }
 
 } // namespace
 
 KnownValues analyzeValues(UnitCFAs &Unit, KnownCallers Callers,
-                          const FunctionDecl *Sample, const ValueDumps &Dumps) {
-  return UnitIntervals(Unit, Callers).run(Sample, Dumps);
+                          const FunctionDecl *Sample, raw_ostream *Dump) {
+  return UnitIntervals(Unit, Callers).run(Sample, Dump);
 }
 
 } // namespace transver

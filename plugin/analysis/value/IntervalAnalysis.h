@@ -35,18 +35,13 @@ class UnitCFAs;
 /// translation unit: only the static ones, or all of them.
 enum class KnownCallers { StaticOnly, All };
 
-/// Streams to which the states of the analyses are printed, if not null.
-struct ValueDumps {
-  llvm::raw_ostream *Intervals = nullptr;
-  llvm::raw_ostream *Buffers = nullptr; ///< See BufferBounds.h.
-};
-
-/// Runs the interval and buffer bounds analyses on all functions of \p Unit. \p
+/// Runs the analysis on all functions of \p Unit. \p
 /// Sample, if not null, is a harness function that passes only some of the
 /// possible arguments, so its callees are analyzed for arbitrary arguments.
+/// Prints the states to \p Dump unless that is null.
 KnownValues analyzeValues(UnitCFAs &Unit, KnownCallers Callers,
                           const clang::FunctionDecl *Sample,
-                          const ValueDumps &Dumps = {});
+                          llvm::raw_ostream *Dump = nullptr);
 
 } // namespace transver
 

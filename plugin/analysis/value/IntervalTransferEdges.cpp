@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/IntervalTransfer.h"
-#include "analysis/value/Memory.h"
+#include "analysis/value/MemoryFacts.h"
 #include "support/Compat.h"
 #include "support/Formats.h"
 #include "support/Library.h"

@@ -19,12 +19,10 @@ static bool subtractsFromPointer(const Expr *E) {
   return Found;
 }
 
-/// Records the value of \p E at the edge \p Where if it is a tracked variable
+/// Records the value of \p E if it is a tracked variable
 /// or a call, or computes a pointer, possibly inside casts.
-static void recordValue(const Expr *E, const Edge &Where,
-                        const IntervalTransfer &Values, const ValueState &S,
-                        const BufferBounds *Buffers, bool InModel,
-                        KnownValues &Known) {
+static void recordValue(const Expr *E, const IntervalTransfer &Values,
+                        const ValueState &S, bool InModel, KnownValues &Known) {
   const CastExpr *Innermost = nullptr;
   for (;;) {
     E = E->IgnoreParens();
@@ -52,8 +50,6 @@ static void recordValue(const Expr *E, const Edge &Where,
   if (E->getType()->isIntegerType() &&
       !Values.typeOf(E).convert({0, 0}).isExact())
     return;
-  if (IsCall && Buffers && E->getType()->isIntegerType())
-    Value.restrictTo(AnyValue.Low, Buffers->upperBound(*E, Where));
   constexpr unsigned Bits = Interval::IntervalBits;
   const Interval Current = {asAPInt(Value.Low).sext(Bits),
                             asAPInt(Value.High).sext(Bits)};
@@ -77,14 +73,13 @@ static void recordValue(const Expr *E, const Edge &Where,
 }
 
 void recordOperands(const Edge &E, const IntervalTransfer &Values,
-                    const ValueState &S, const BufferBounds *Buffers,
-                    bool InModel, KnownValues &Known) {
+                    const ValueState &S, bool InModel, KnownValues &Known) {
   if (E.Op.K == Operation::Kind::Declare)
     if (const auto *Array = dyn_cast<VariableArrayType>(E.Op.Var->getType());
         Array && Array->getSizeExpr() &&
         !Array->getElementType()->isVariablyModifiedType() &&
         namedVariable(Array->getSizeExpr()->IgnoreImpCasts()))
-      recordValue(Array->getSizeExpr(), E, Values, S, Buffers, InModel, Known);
+      recordValue(Array->getSizeExpr(), Values, S, InModel, Known);
   if (E.Op.K == Operation::Kind::Return || !E.Op.Node)
     return;
   const auto *Operation = dyn_cast<Expr>(E.Op.Node);
@@ -96,7 +91,7 @@ void recordOperands(const Edge &E, const IntervalTransfer &Values,
   if (Operation)
     for (const Stmt *Child : Operation->children())
       if (const auto *Operand = dyn_cast_or_null<Expr>(Child))
-        recordValue(Operand, E, Values, S, Buffers, InModel, Known);
+        recordValue(Operand, Values, S, InModel, Known);
 }
 
 } // namespace transver

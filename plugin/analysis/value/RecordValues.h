@@ -4,17 +4,15 @@
 #ifndef TRANSVER_ANALYSIS_VALUE_RECORDVALUES_H
 #define TRANSVER_ANALYSIS_VALUE_RECORDVALUES_H
 
-#include "analysis/value/BufferBounds.h"
 #include "analysis/value/IntervalTransfer.h"
 
 namespace transver {
 
 /// Joins into \p Known the values, in the state \p S, of the variables and
-/// calls that are operands of \p E. \p Buffers may be null. \p InModel means
+/// calls that are operands of \p E. \p InModel means
 /// that \p E belongs to a library model.
 void recordOperands(const Edge &E, const IntervalTransfer &Values,
-                    const ValueState &S, const BufferBounds *Buffers,
-                    bool InModel, KnownValues &Known);
+                    const ValueState &S, bool InModel, KnownValues &Known);
 
 } // namespace transver
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/SimpleTermination.h"
-#include "analysis/value/BufferBounds.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "analysis/value/MemoryFacts.h"
 #include "shared/code/Code.h"
 #include "support/Compat.h"
 #include "support/InvariantExport.h"

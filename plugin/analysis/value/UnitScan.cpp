@@ -3,7 +3,7 @@
 
 #include "analysis/value/UnitScan.h"
 #include "analysis/value/IntervalTransfer.h"
-#include "analysis/value/Memory.h"
+#include "analysis/value/MemoryFacts.h"
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"

@@ -4,7 +4,7 @@
 // A sanitizer instruments code that is already optimized. A monitor is woven
 // into the source, where its calls would block most optimizations. Two passes
 // close that gap. The first tells the optimizer that the calls do not touch the
-// program's memory. The second runs after the optimizer, and adds fast paths.
+// program's memory. The second runs after the optimizer, and moves the calls out of the way.
 //
 // The woven program is correct without them, and they do not run at -O0.
 //

@@ -123,6 +123,7 @@ private:
     std::vector<const Stmt *> Loops;
     bool IsPlain =
         !Loop.Function->isInlined() &&
+        !llvm::is_contained(Opts.Replaced, Loop.Function) &&
         (Loop.Function->isExternallyVisible() || Loop.Function->isUsed());
     forEachIn(Loop.Function->getBody(), [&](const Stmt *S) {
       IsPlain &= !isa<GotoStmt, IndirectGotoStmt, DoStmt>(S);

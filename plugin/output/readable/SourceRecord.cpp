@@ -75,9 +75,9 @@ public:
       Record.VaryingUses.insert(At);
   }
 
-  void Defined(const Token &Name, const MacroDefinition &,
+  void Defined(const Token &Name, const MacroDefinition &Macro,
                SourceRange) override {
-    TestsCompiler |= isClangMacro(Name);
+    noteTest(Name, Macro);
   }
   void If(SourceLocation Loc, SourceRange, ConditionValueKind Value) override {
     endCondition({Loc, false, Value == CVK_True});
@@ -88,12 +88,12 @@ public:
   }
   void Ifdef(SourceLocation Loc, const Token &Name,
              const MacroDefinition &Macro) override {
-    TestsCompiler = isClangMacro(Name);
+    noteTest(Name, Macro);
     endCondition({Loc, false, bool(Macro)});
   }
   void Ifndef(SourceLocation Loc, const Token &Name,
               const MacroDefinition &Macro) override {
-    TestsCompiler = isClangMacro(Name);
+    noteTest(Name, Macro);
     endCondition({Loc, false, !Macro});
   }
 
@@ -101,6 +101,12 @@ private:
   static bool isClangMacro(const Token &Name) {
     const StringRef Word = Name.getIdentifierInfo()->getName();
     return compat::startsWith(Word, "__clang_") || Word == "__llvm__";
+  }
+
+  void noteTest(const Token &Name, const MacroDefinition &Macro) {
+    TestsCompiler |= isClangMacro(Name);
+    if (!Macro && Name.getIdentifierInfo()->isStr("__CPROVER__"))
+      Record.VerifierTests.push_back(Name.getLocation());
   }
 
   void endCondition(const SourceRecord::CompilerTest &Test) {

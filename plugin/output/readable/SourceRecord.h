@@ -40,6 +40,8 @@ struct SourceRecord {
   /// Those outside system headers. Another preprocessor could select a branch
   /// that is not instrumented.
   std::vector<CompilerTest> CompilerTests;
+  /// The tests of `__CPROVER__` that found it undefined.
+  std::vector<clang::SourceLocation> VerifierTests;
 };
 
 /// Returns the text of the directive whose `#` is at \p Hash, without a

@@ -39,7 +39,7 @@ std::vector<Precondition> instantiateTemplates(const Arguments &Made,
     All.emplace_back(Cost, S.Text + Relation, c::paste({S.LValue, Relation}),
                      S.If);
   };
-  for (const auto &[S, Count, To, Ahead] : Made.Pointers)
+  for (const auto &[S, Count, To, Ahead, MayBeEmpty] : Made.Pointers)
     All.emplace_back(1, nonNullCondition(S.Text), c::quote("$0 != 0", S.LValue),
                      S.If);
   for (const Pointer &P : Made.Pointers)
@@ -69,7 +69,7 @@ std::vector<Precondition> instantiateTemplates(const Arguments &Made,
                        c::quote("$0 != -$1 - 1", S.LValue, Max), S.If);
     }
   for (const auto &[S, T] : Made.Numbers)
-    for (const auto &[P, Count, To, Ahead] : Made.Pointers)
+    for (const auto &[P, Count, To, Ahead, MayBeEmpty] : Made.Pointers)
       if (!Count.empty()) {
         const Code Where = both(S.If, P.isNonNull());
         for (const char *Less : {" <= ", " < "})
@@ -123,11 +123,17 @@ std::vector<Precondition> instantiateTemplates(const Arguments &Made,
   for (const auto &[S, T] : Made.Numbers)
     if (T->isSignedIntegerType())
       Compare(3, S, " > 0");
-  for (const auto &[P, Count, To, Ahead] : Made.Pointers)
+  for (const auto &[P, Count, To, Ahead, MayBeEmpty] : Made.Pointers)
     if (!Count.empty() && To->isCharType())
       All.emplace_back(2, stringCondition(P.Text),
-                       c::quote("$0[$1 - 1] == 0", P.LValue, Count),
+                       c::quote("$1 > 0 && $0[$1 - 1] == 0", P.LValue, Count),
                        P.isNonNull());
+  for (const Pointer &P : Made.Pointers)
+    for (const uint64_t Least : Made.Extents)
+      if (!P.Count.empty() && (Least > 1 || P.MayBeEmpty))
+        All.emplace_back(3, extentCondition(Twine(Least), P.S.Text),
+                         c::quote("$0 >= $1ul", P.Count, Least),
+                         P.S.isNonNull());
   if (Made.MayAlias)
     All.emplace_back(3, NoAliasCondition, "!__entry_shares", Code());
   return All;

@@ -67,6 +67,7 @@ struct Pointer {
   /// The harness variable that holds the number of array elements before the
   /// one pointed to. Empty if the pointer points to the start of its object.
   Code Ahead = {};
+  bool MayBeEmpty = false; ///< Otherwise Count is at least 1.
 };
 
 /// The inputs of a function that preconditions can refer to.
@@ -75,6 +76,7 @@ struct Arguments {
   std::vector<std::pair<InputPath, clang::QualType>> Numbers;
   /// The lengths of the arrays that the function indexes.
   std::set<uint64_t> Lengths;
+  std::set<uint64_t> Extents; ///< See InputUsage.
   /// Whether the harness may make two pointer inputs point to the same object.
   /// Its variable `__entry_shares` records at run time whether it has done so.
   bool MayAlias = false;
@@ -112,6 +114,10 @@ inline std::string stringCondition(const std::string &Path) {
 inline std::string capacityCondition(const llvm::Twine &Comparison,
                                      const std::string &Path) {
   return (Comparison + "the number of elements at " + Path).str();
+}
+inline std::string extentCondition(const llvm::Twine &Count,
+                                   const std::string &Path) {
+  return (Count + " or more elements at " + Path).str();
 }
 /// @}
 

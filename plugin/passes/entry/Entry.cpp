@@ -108,6 +108,7 @@ public:
   Main(const FunctionDecl &F, const Entry &E, const InputUsage &Usage)
       : E(E), Context(F.getASTContext()), Usage(Usage), Out(F) {
     Inputs.Lengths = Usage.Lengths;
+    Inputs.Extents = Usage.Extents;
     for (const VarDecl *V : Usage.MutableGlobals)
       addVariable(*V);
   }
@@ -189,6 +190,11 @@ public:
   Code write(const FunctionDecl &F) {
     const Codes Given = makeArguments(F, "__entry_");
     havocGlobals("");
+    for (Pointer &P : Inputs.Pointers)
+      if ((P.MayBeEmpty =
+               !P.Count.empty() && llvm::is_contained(E.Bounded, P.S.Text)))
+        Out.add("if ($0 && $1) { $0 += $2; $2 = 0; }", P.S.LValue,
+                Out.Before.choice(), P.Count);
     if (Usage.MutableStaticLocal)
       Out.markIncomplete(
           "only the initial value of '" +
@@ -200,6 +206,9 @@ public:
       Out.markIncomplete("the harness passes no variadic arguments");
 
     Out.mark("entry");
+    for (const Requirement &R : E.Stated)
+      if (const Code Holds = conditionOnInputs(R, F, Inputs); !Holds.empty())
+        Out.line(Out.assumption(Holds));
     emitPreconditions(F);
     QualType Result = F.getReturnType();
     Code Call = c::call(F.getName(), Given);
@@ -356,7 +365,9 @@ private:
     if (S.Depth >= MaxDepth || Objects >= ObjectLimit)
       return Out.markIncomplete("the harness only covers the case that '" +
                                 S.Text + "' is null");
-    const bool IsCounted = Usage.isIndexed(To) && !To->isFunctionType();
+    const bool IsCounted =
+        (Usage.isIndexed(To) && !To->isFunctionType()) ||
+        (To->isArithmeticType() && llvm::is_contained(E.Bounded, S.Text));
     Code Count;
     if (IsCounted) {
       Count = c::quote("__entry_size_$0", ++Sizes);
@@ -375,7 +386,8 @@ private:
                          "' aliases only some of the other pointers");
       Others.erase(Others.begin(), Others.end() - MaxShared);
     }
-    for (const auto &[Other, OtherCount, OtherTo, OtherAhead] : Others) {
+    for (const auto &[Other, OtherCount, OtherTo, OtherAhead, MayBeEmpty] :
+         Others) {
       Out.add("if ($0 && $1) { $2 = $3;", Other.isNonNull(),
               Out.Before.choice(), S.LValue, as(T, Other.LValue));
       if (IsCounted) {
@@ -594,7 +606,7 @@ std::string emitHarness(const FunctionDecl &F, const Entry &E,
               "' is not visible at file scope";
       return "";
     }
-  return Main(F, E, InputUsage(F)).write(F).str();
+  return Main(F, E, usageWithConditions(F, E.Stated)).write(F).str();
 }
 
 std::string emitEntryPoint(StringRef Name,

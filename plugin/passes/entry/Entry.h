@@ -22,6 +22,7 @@
 #ifndef TRANSVER_PASSES_ENTRY_ENTRY_H
 #define TRANSVER_PASSES_ENTRY_ENTRY_H
 
+#include "passes/entry/Requirements.h"
 #include "clang/AST/Decl.h"
 #include <string>
 #include <vector>
@@ -37,6 +38,10 @@ struct Entry {
   /// The preconditions that the harness assumes, each identified by its
   /// description (Precondition::Text).
   std::vector<std::string> Preconditions;
+  /// The stated preconditions of all functions.
+  std::vector<Requirement> Stated;
+  /// The pointer parameters that may have no elements, because they have a length or an end.
+  std::vector<std::string> Bounded;
   /// True if a property automaton checks the state at program exit, as the
   /// check for memory leaks does.
   bool ChecksExit = false;

@@ -53,6 +53,7 @@ public:
     return true;
   }
   bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
+    noteExtent(*E->getIdx(), 1);
     Expr::EvalResult Index;
     if (E->getIdx()->EvaluateAsInt(Index, *Context) &&
         Index.Val.getInt().isSigned() && Index.Val.getInt().isNegative())
@@ -85,6 +86,8 @@ public:
     const FunctionDecl *F = E->getDirectCallee();
     if (!F)
       MayAllocate |= E->getType()->isPointerType();
+    for (const Expr *Argument : E->arguments())
+      noteExtent(*Argument, 0);
     if (!F || F->hasBody())
       return true;
     const External Does = externalOf(*F);
@@ -127,12 +130,19 @@ public:
   llvm::DenseSet<const FieldDecl *> Members;
   llvm::DenseSet<const Type *> Indexed, IndexedBackward;
   llvm::DenseMap<const VarDecl *, QualType> CastPointee;
-  std::set<uint64_t> Lengths;
+  std::set<uint64_t> Lengths, Extents = {1};
   bool MayFree = false, MayAllocate = false;
 
   explicit Walker(const ASTContext &Context) : Context(&Context) {}
 
 private:
+  void noteExtent(const Expr &E, unsigned More) {
+    constexpr unsigned MaxExtent = 64, MaxCount = 8;
+    if (const auto *N = dyn_cast<IntegerLiteral>(E.IgnoreParenImpCasts());
+        N && N->getValue().ult(MaxExtent) && N->getValue().ugt(1 - More) &&
+        Extents.size() < MaxCount)
+      Extents.insert(N->getValue().getZExtValue() + More);
+  }
   void noteBackwardIndex(QualType Pointer) {
     if (const auto *P = Pointer->getAs<PointerType>())
       IndexedBackward.insert(plain(P->getPointeeType()));
@@ -178,11 +188,15 @@ InputUsage::InputUsage(ArrayRef<const FunctionDecl *> Functions) {
   Indexed = std::move(Walk.Indexed);
   IndexedBackward = std::move(Walk.IndexedBackward);
   Lengths = std::move(Walk.Lengths);
+  Extents = std::move(Walk.Extents);
   MayFree = Walk.MayFree;
   MayAllocate = Walk.MayAllocate;
 }
 
-bool InputUsage::isIndexed(QualType T) const { return Indexed.count(plain(T)); }
+bool InputUsage::isIndexed(QualType T) const {
+  return Indexed.count(plain(T)) ||
+         (IndexesNumbers && (T->isArithmeticType() || T->isVoidType()));
+}
 bool InputUsage::isIndexedBackward(QualType T) const {
   return IndexedBackward.count(plain(T));
 }

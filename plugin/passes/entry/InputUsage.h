@@ -15,6 +15,7 @@
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringSet.h"
 #include <cstdint>
 #include <set>
 
@@ -33,7 +34,8 @@ struct InputUsage {
   /// a pointer to \p T, by a negative index or a subtraction.
   bool isIndexedBackward(clang::QualType T) const;
   bool usesMember(const clang::FieldDecl *Member) const {
-    return Members.count(Member->getCanonicalDecl());
+    return Members.count(Member->getCanonicalDecl()) ||
+           OtherMembers.count(Member->getName());
   }
 
   /// If the `void *` parameter \p P is cast to pointers to exactly one type,
@@ -54,6 +56,13 @@ struct InputUsage {
   bool MayAllocate = false;
   /// The lengths of the arrays that the code indexes.
   std::set<uint64_t> Lengths;
+  /// How many elements the code may expect behind a pointer: the constants that it
+  /// passes to functions, and its constant indices plus one.
+  std::set<uint64_t> Extents;
+  /// For code that the caller adds: the names of members that it uses, and whether it
+  /// indexes pointers to numbers.
+  llvm::StringSet<> OtherMembers;
+  bool IndexesNumbers = false;
 
 private:
   llvm::DenseMap<const clang::VarDecl *, clang::QualType> CastPointee;

@@ -3,6 +3,7 @@
 
 #include "passes/induction/Havoc.h"
 #include "cfa/EvaluationOrder.h"
+#include "output/Boilerplate.h"
 #include "shared/ModelLimits.h"
 #include "shared/Profile.h"
 #include "support/Compat.h"
@@ -302,6 +303,8 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
     return End(c::list(
         {Emitter.check(Emitter.HasIndex ? "__transver_other" : "0", "e"),
          Stop}));
+  if (Name == ViolationMacro)
+    return End(c::list({c::call(Name, Text.of(Call->getArg(0))), Stop}));
   // A function with this prefix is called when a library model exceeds one of
   // its bounds. A proof must show that the call is unreachable. When searching
   // for a non-terminating execution, paths that reach the call can simply be

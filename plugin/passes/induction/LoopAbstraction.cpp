@@ -5,7 +5,7 @@
 #include "analysis/effects/AddressDependence.h"
 #include "analysis/effects/EvalOrderHazards.h"
 #include "automaton/Liveness.h"
-#include "passes/induction/Candidates.h"
+#include "passes/induction/LoopAnnotations.h"
 #include "passes/induction/PointerBounds.h"
 #include "passes/induction/Terms.h"
 #include "product/LoopOutcome.h"

@@ -26,8 +26,7 @@ constexpr const char *Weak = "__attribute__((weak))",
                      *NondetMemory = "__VERIFIER_nondet_memory";
 
 static Code companionPart(StringRef Name) {
-  return c::quote("$0\n",
-                  CompanionC.part(Name, {{"WEAK", Weak}, {"ROOM", 64}}));
+  return c::quote("$0\n", CompanionC.part(Name, c::Substitution{"WEAK", Weak}));
 }
 
 static bool isInSystemHeader(const Decl &D) {
@@ -49,15 +48,22 @@ static bool isLibrarySymbol(const ValueDecl &D) {
   const StringRef Name = D.getName();
   if (Name == NondetMemory)
     return true;
-  for (const char *Prefix :
-       {"__VERIFIER_", "__CPROVER_", "__ESBMC_", "nondet_", "reach_error"})
+  for (const char *Prefix : {"__VERIFIER_", "__CPROVER_", "__ESBMC_", "nondet_",
+                             "reach_error", "__transver_"})
     if (compat::startsWith(Name, Prefix))
       return false;
   return !has(Name, Trait::IsBuiltIntoCBMC) && !isDefinedInOtherUnit(D);
 }
 
 LibraryUse::LibraryUse(const ASTContext &Context) {
+  llvm::DenseSet<const Stmt *> Callees;
+  std::vector<const DeclRefExpr *> Functions;
   const auto Visit = [&](const Stmt *S) {
+    if (const auto *Call = dyn_cast<CallExpr>(S))
+      Callees.insert(Call->getCallee()->IgnoreParenImpCasts());
+    if (const auto *Name = dyn_cast<DeclRefExpr>(S);
+        Name && isa<FunctionDecl>(Name->getDecl()))
+      Functions.push_back(Name);
     if (const auto *Cast = dyn_cast<CastExpr>(S))
       HasFixedAddresses |= Cast->getCastKind() == CK_IntegralToPointer;
     if (const auto *Name = dyn_cast<DeclRefExpr>(S);
@@ -73,6 +79,10 @@ LibraryUse::LibraryUse(const ASTContext &Context) {
       forEachIn(F->getBody(), Visit);
     else if (const auto *V = dyn_cast<VarDecl>(D))
       forEachIn(V->getInit(), Visit);
+  for (const DeclRefExpr *Name : Functions)
+    if (!Callees.count(Name))
+      AddressTaken.insert(
+          cast<ValueDecl>(Name->getDecl()->getMostRecentDecl()));
 }
 
 /// Returns the names that the unit declares and defines, without its text.
@@ -104,28 +114,36 @@ static UnitText describeNames(const ASTContext &Context) {
   return Program;
 }
 
-/// Gives the private names of \p Model the same spelling in every unit, and makes its definitions weak.
+/// Gives the private names of \p Model the same spelling in every unit, makes its
+/// definitions weak, and removes the text that is not selected.
 static void shareWithOtherUnits(UnitText &Model) {
   const std::string Prefix =
       ("__model_" + llvm::sys::path::stem(Model.File) + "_").str();
+  std::string Selected;
+  StringRef Rest = Model.Text;
   for (unsigned I = 0; I < Model.Declarations.size(); ++I) {
     const UnitText::Declaration &D = Model.Declarations[I];
-    if (D.IsDropped || !compat::startsWith(D.File, ModelPrefix))
+    if (D.IsDropped)
       continue;
-    for (const unsigned E : D.Introduced)
-      Model.Entities[E].NewName = Prefix + Model.Entities[E].Name;
-    const std::string Begin = Mark + ("b" + std::to_string(I)) + "(";
-    const size_t At = Model.Text.find(Begin);
-    if (At == Model.Text.npos || (D.Type.empty() && D.Defined.empty()))
+    const bool IsModel = compat::startsWith(D.File, ModelPrefix);
+    if (IsModel)
+      for (const unsigned E : D.Introduced)
+        Model.Entities[E].NewName = Prefix + Model.Entities[E].Name;
+    const std::string Begin = Mark + ("b" + std::to_string(I)) + "(",
+                      End = Mark + ("e" + std::to_string(I)) + ";";
+    if (!Rest.contains(Begin))
       continue;
-    const StringRef Rest =
-        StringRef(Model.Text).substr(At + Begin.size()).ltrim();
-    if (!compat::startsWith(Rest, "static __inline"))
-      Model.Text.replace(Rest.data() - Model.Text.data(),
-                         compat::startsWith(Rest, "static ") ? strlen("static ")
-                                                             : 0,
-                         Weak + std::string(" "));
+    Rest = Rest.split(Begin).second.ltrim();
+    StringRef Text = Rest.split(End).first;
+    Selected += Begin;
+    if (IsModel && !(D.Type.empty() && D.Defined.empty()) &&
+        !compat::startsWith(Text, "static __inline")) {
+      Text.consume_front("static ");
+      (Selected += Weak) += ' ';
+    }
+    ((Selected += Text) += End) += '\n';
   }
+  Model.Text = std::move(Selected);
 }
 
 static std::string withoutLineMarkers(StringRef Text) {
@@ -154,7 +172,8 @@ bool hasModel(const FunctionDecl &F, ModelLibrary &Models) {
 
 std::string writeCompanion(const ASTContext &Context, const LibraryUse &Use,
                            ModelLibrary &Models, StringRef EntryPoint,
-                           std::vector<const DeclRefExpr *> &Unmodeled) {
+                           std::vector<const DeclRefExpr *> &Unmodeled,
+                           Precedence &Order) {
   Codes Parts;
   std::set<StringRef> Builtins;
   std::vector<StringRef> Needed;
@@ -188,6 +207,13 @@ std::string writeCompanion(const ASTContext &Context, const LibraryUse &Use,
       for (const ValueDecl *D : Use.Symbols)
         Unmodeled.push_back(Use.FirstUse.lookup(D));
     Parts.push_back(withoutLineMarkers(Text));
+    for (const std::string &Name : Models.joined()) {
+      const FunctionDecl *F = functionNamed(Name, Context);
+      const ValueDecl *Last = F ? F->getMostRecentDecl() : nullptr;
+      Order.addModel(Name, Models.find(Name)->Type,
+                     Use.Symbols.count(Last) ? F : nullptr,
+                     Use.AddressTaken.count(Last));
+    }
   }
   for (const std::string &Name : Models.missing())
     if (compat::startsWith(Name, ModelLimitPrefix))
@@ -200,8 +226,10 @@ std::string writeCompanion(const ASTContext &Context, const LibraryUse &Use,
     Builtins.insert(NondetMemory);
   if (Builtins.count("quick_exit"))
     Builtins.insert("at_quick_exit");
+  if (Builtins.count("atexit") || Builtins.count("at_quick_exit"))
+    Parts.push_back(companionPart("__model_handlers"));
   if (Use.HasFixedAddresses)
-    Builtins.insert("addresses");
+    Builtins.insert("__model_addresses");
   for (const StringRef Name : Builtins)
     Parts.push_back(companionPart(Name));
   Parts.push_back(withoutLineMarkers(EntryPoint));

@@ -9,8 +9,9 @@
 //
 // Each unit of a program has its own companion. All definitions in it that have
 // state or linkage are weak and have the same name in every unit. The units thus
-// share one library. A definition of the user's wins only if its unit comes
-// first: among the arguments of goto-cc, or by name among those of cbmc.
+// share one library. Among C files, CBMC prefers a strong definition to a weak one
+// only if their types differ. So a model gets a type that no C function has, and
+// CBMC's linker adapts the calls (Precedence.h).
 //
 // Models are not instrumented. An automaton sees their calls, and the callbacks
 // that they make. Exceeding a limit of a model (shared/ModelLimits.h) fails an
@@ -22,6 +23,7 @@
 #define TRANSVER_PASSES_LINK_COMPANION_H
 
 #include "passes/link/Models.h"
+#include "passes/link/Precedence.h"
 #include "clang/Lex/Preprocessor.h"
 #include "llvm/ADT/SetVector.h"
 
@@ -34,17 +36,20 @@ struct LibraryUse {
   /// The functions and variables of the system that CBMC does not implement.
   llvm::SetVector<const clang::ValueDecl *> Symbols;
   llvm::DenseMap<const clang::ValueDecl *, const clang::DeclRefExpr *> FirstUse;
+  /// The functions that it names other than to call them.
+  llvm::DenseSet<const clang::ValueDecl *> AddressTaken;
   /// True if it converts an integer to a pointer, as for memory-mapped I/O.
   bool HasFixedAddresses = false;
 };
 
 /// Returns the models that \p Use and the generated code \p EntryPoint need,
 /// followed by that code, for the end of the unit \p Context. Appends to \p Unmodeled
-/// a use of each symbol that has no model.
+/// a use of each symbol that has no model. Gives \p Order the functions that it defines.
 std::string writeCompanion(const clang::ASTContext &Context,
                            const LibraryUse &Use, ModelLibrary &Models,
                            llvm::StringRef EntryPoint,
-                           std::vector<const clang::DeclRefExpr *> &Unmodeled);
+                           std::vector<const clang::DeclRefExpr *> &Unmodeled,
+                           Precedence &Order);
 
 /// Returns true if \p Models has a function with the name and type of \p F.
 bool hasModel(const clang::FunctionDecl &F, ModelLibrary &Models);

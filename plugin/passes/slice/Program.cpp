@@ -4,6 +4,7 @@
 #include "passes/slice/Program.h"
 #include "analysis/effects/AddressDependence.h"
 #include "cfa/EvaluationOrder.h"
+#include "output/Boilerplate.h"
 #include "output/ProgramFacts.h"
 #include "passes/lower/Pass.h"
 #include "shared/ModelLimits.h"
@@ -68,6 +69,7 @@ const Expr *resultOf(const StmtExpr &E) {
 
 static bool isErrorFunction(const FunctionDecl &F) {
   return F.getName() == "reach_error" || F.getName() == "__VERIFIER_error" ||
+         F.getName() == ViolationMacro ||
          (!F.hasBody() && (has(F, Trait::Asserts) ||
                            compat::startsWith(F.getName(), ModelLimitPrefix)));
 }

@@ -14,7 +14,7 @@
 // edges. A step that matches no transition leads to the *residual state*, a
 // sink in which nothing is covered.
 //
-// Three formats are read into this representation: our own (docs/reference/conditions.md),
+// Three formats are read into this representation: our own (docs/reducers.md),
 // CPAchecker's AssumptionAutomaton.txt, and SV-COMP violation witnesses.
 //
 // CPAchecker's files list the edges of its own CFA, many of which are not

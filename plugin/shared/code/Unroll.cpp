@@ -24,13 +24,16 @@ static StringRef firstStatement(StringRef Text) {
 Code unroll(const Code &Text, uint64_t Max) {
   if (Max > MaxUnrolled)
     return Text;
-  unsigned Copies = 4;
-  while (Copies < Max)
-    Copies *= 4;
   static const Regex Head(
       "for \\((i[0-9]*) = 0; i[0-9]* < ([^;]*); i[0-9]*\\+\\+\\) ");
   std::string Result = Text.str();
   for (SmallVector<StringRef, 3> Parts; Head.match(Result, &Parts);) {
+    uint64_t Bound;
+    if (Parts[2].getAsInteger(10, Bound) || Bound > Max)
+      Bound = Max;
+    unsigned Copies = 4;
+    while (Copies < Bound)
+      Copies *= 4;
     const size_t Begin = Parts[0].data() - Result.data();
     const StringRef Body =
         firstStatement(StringRef(Result).substr(Begin + Parts[0].size()));
@@ -62,6 +65,8 @@ unrollingMacros(StringRef Text) {
   if (!Macros.empty())
     Macros.push_back({"__transver_x4(...)",
                       "__VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__"});
+  if (Text.contains(LimitMacro))
+    Macros.push_back({LimitMacro + std::string("()"), "(void)0"});
   return Macros;
 }
 

@@ -22,6 +22,10 @@ namespace c {
 /// The most iterations that can be unrolled.
 constexpr unsigned MaxUnrolled = 1024;
 
+/// Stands where the unrolled leak search has reached its limit. For CBMC, this fails an
+/// unwinding assertion and ends the execution. Otherwise it does nothing.
+constexpr const char *LimitMacro = "__transver_scan_limit";
+
 /// Unrolls each loop of the above form in \p Text. None may have more than \p
 /// Max iterations, or contain `break`, `continue` or a literal.
 Code unroll(const Code &Text, uint64_t Max);

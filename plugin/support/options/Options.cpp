@@ -11,7 +11,6 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
 #include "llvm/ADT/StringSet.h"
-#include "llvm/Support/LineIterator.h"
 #include <climits>
 #include <dlfcn.h>
 
@@ -140,7 +139,7 @@ bool readRankingFunction(OptionReader &W, Options &Opts) {
 constexpr auto readInvariant = readRankingFunction;
 
 bool readCandidates(OptionReader &W, Options &Opts) {
-  const auto File = llvm::MemoryBuffer::getFile(W.Value);
+  const auto File = readTextFile(W.Value);
   if (!File)
     return W.fail("cannot read '" + W.Value +
                   "': " + File.getError().message());
@@ -148,9 +147,8 @@ bool readCandidates(OptionReader &W, Options &Opts) {
     return W.fail(
         "'" + W.Value +
         "' is a witness; pass it to 'transver transform --candidates'");
-  for (llvm::line_iterator Line(**File, /*SkipBlanks=*/true, '#');
-       !Line.is_at_eof(); ++Line)
-    Opts.Candidates.push_back(Line->trim().str());
+  for (const TextLine &Line : contentLines((*File)->getBuffer()))
+    Opts.Candidates.push_back(Line.Text);
   return true;
 }
 
@@ -209,6 +207,7 @@ bool readLoops(OptionReader &W, Options &Opts) {
 
 bool readIgnore(OptionReader &W, Options &Opts) {
   Ignored &Rule = Opts.IgnoreRules.emplace_back();
+  Rule.Root = Opts.IgnoreRoot;
   return (readIgnored(("ignore " + W.Value).str(), Rule) &&
           Rule.File.empty() != Rule.Function.empty()) ||
          W.expect("'PROPERTY... in FILE' or 'PROPERTY... in function NAME'");
@@ -236,7 +235,7 @@ bool readSlicePart(OptionReader &W, Options &Opts) {
 
 bool readDumpCfa(OptionReader &W, Options &Opts) {
   const int More =
-      indexOfChoice("json|functions|variables|facts|main", W.Value);
+      indexOfChoice("json|functions|variables|facts|main|positions", W.Value);
   if (More < 0)
     return W.dump(Opts.DumpCfa);
   Opts.DumpCfa = DumpKind(int(DumpKind::Json) + More);
@@ -465,6 +464,7 @@ void printPluginHelp() {
 #define FORWARDED(W, VALUES, FOR, HELP) PLUGIN_OPTION(W, VALUES, "", FOR, HELP)
 #define REPEATED(NAME, FOR)
 #include "shared/Options.def"
+#include "shared/TextFile.h"
   };
   llvm::outs() << "usage: clang -fplugin=libtransver.so "
                   "-fplugin-arg-transver-OPTION... -c FILE.c\n\n";

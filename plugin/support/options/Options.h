@@ -38,14 +38,15 @@ enum class DumpKind {
   Functions, ///< a list of the functions (utils/harness/FunctionIndex.h)
   Variables, ///< unaliased variables (reduce/produce/PlainVariables.h)
   Facts,     ///< the program facts (output/ProgramFacts.h)
-  Main       ///< `yes` if the unit defines main, and otherwise `no`
+  Main,      ///< `yes` if the unit defines main, and otherwise `no`
+  Positions  ///< the positions of statements (shared/SourceMap.h)
 };
 
 /// What is printed about the unit's public functions
 /// (utils/harness/api/Interface.h).
 enum class HarnessKind { None, Source };
 
-/// The reducer that generates the residual program (docs/how-to/reducers.md).
+/// The reducer that generates the residual program (docs/reducers.md).
 enum class ReducerKind {
   Identity,
   Product,
@@ -212,6 +213,8 @@ struct Options {
   std::vector<const clang::DeclRefExpr *> Unmodeled;
   /// The library functions that the unit defines for other units.
   std::vector<const clang::FunctionDecl *> Replaced;
+  /// The directives that CBMC evaluates differently.
+  std::vector<clang::SourceLocation> VerifierTests;
   /// The functions after which the generated entry point ends the program.
   std::vector<const clang::FunctionDecl *> LastCalls;
 
@@ -234,6 +237,10 @@ struct Options {
   /// True if the harness in main keeps a pointer to every allocation, so that
   /// nothing can leak.
   bool CannotLeak = false;
+  /// A stated precondition that the generated main does not check, as a caveat.
+  std::string UncheckedRequirement;
+  /// The rules of -fdebug-prefix-map and -ffile-prefix-map.
+  std::vector<std::pair<std::string, std::string>> PrefixMap;
   /// More `#undef` lines for the top of the output.
   std::vector<std::string> Undefinitions;
 

@@ -31,6 +31,10 @@ struct Ignored {
   std::string File;
   unsigned Line = 0;
   std::string Function;
+  std::string
+      Root; ///< If not empty, the pattern is relative to this directory.
+  unsigned CommentLine = 0; ///< 0 for an option.
+  bool IsMalformed = false; ///< Such a comment suppresses nothing.
 
   /// Returns true if this rule suppresses Property at Place in Function, whose
   /// declaration starts on line Begin and whose body starts on line Body.
@@ -39,8 +43,13 @@ struct Ignored {
 };
 
 /// Parses `ignore PROPERTY... [in FILE|in function NAME][, reason]`. Returns
-/// false if Text has another form.
+/// false if Text has another form. The reason may also follow a full stop, a colon, a dash or a line break.
 bool readIgnored(llvm::StringRef Text, Ignored &Into);
+
+/// Returns `FILE:LINE` and a message for each comment among \p Rules that is malformed, or names
+/// no property in \p Known.
+std::vector<std::pair<std::string, std::string>>
+mistakesIn(llvm::ArrayRef<Ignored> Rules, llvm::ArrayRef<std::string> Known);
 
 /// Collects the `transver:` comments of a unit: suppressions and preconditions.
 class AnnotationCommentHandler : public clang::CommentHandler {

@@ -17,7 +17,6 @@
 
 #include "clang/AST/ASTContext.h"
 #include <string>
-#include <vector>
 
 namespace transver {
 
@@ -31,14 +30,6 @@ struct StatedPrecondition {
 /// Returns the declaration whose parameter names \p N uses, or null.
 const clang::FunctionDecl *declarationFor(const StatedPrecondition &N,
                                           clang::ASTContext &Context);
-
-/// Returns C code to append to the unit. For each function f with preconditions
-/// it defines `__transver_needs_f`, which takes f's parameters and requires
-/// them (utils/models/contracts/preconditions.c). Reports an error for a
-/// comment that belongs to no function.
-std::string
-emitPreconditionFunctions(clang::ASTContext &Context,
-                          llvm::ArrayRef<StatedPrecondition> Preconditions);
 
 } // namespace transver
 

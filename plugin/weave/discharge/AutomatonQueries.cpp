@@ -5,6 +5,7 @@
 #include "analysis/value/IntervalTransfer.h"
 #include "product/Access.h"
 #include "product/Match.h"
+#include "product/Product.h"
 #include "support/Compat.h"
 #include "support/HiddenAccesses.h"
 #include "support/Library.h"
@@ -19,6 +20,20 @@
 using namespace clang;
 
 namespace transver {
+
+bool matchesExit(const Automaton &A) {
+  return A.anyTransition([](const Transition &T) {
+    return mentions(*T.When, Trigger::Kind::Exit);
+  });
+}
+
+bool reactsAtEnd(const Automaton &A) {
+  return matchesExit(A) || !reactionsAtEnd(A).empty();
+}
+
+bool onlyChecksRaces(const Automaton *A) {
+  return llvm::is_contained(A->Native, "static races");
+}
 
 bool onlyChecksLeaks(const Automaton &A) {
   bool Checks = false;
@@ -49,78 +64,6 @@ static StringRef calleeOf(const Trigger &T) {
                  E->Operands[0]->K == CExpr::Kind::Name
              ? StringRef(E->Operands[0]->Text)
              : StringRef();
-}
-
-/// If \p E has the form `!p || HAS(set, p)`, where `p` is `$1` or a dereference
-/// of it, returns `p`. Otherwise returns null.
-static const CExpr *matchNullOrHas(const CExpr &E) {
-  if (E.K != CExpr::Kind::Binary || E.Text != "||" ||
-      E.Operands[0]->K != CExpr::Kind::Prefix || E.Operands[0]->Text != "!" ||
-      E.Operands[1]->K != CExpr::Kind::Call ||
-      E.Operands[1]->Operands.size() != 3 ||
-      E.Operands[1]->Operands[0]->Text != "HAS")
-    return nullptr;
-  const CExpr *Pointer = E.Operands[1]->Operands[2].get();
-  for (const CExpr *Its = E.Operands[0]->Operands[0].get(), *Same = Pointer;;
-       Its = Its->Operands[0].get(), Same = Same->Operands[0].get()) {
-    if (Its->K != Same->K || Its->Text != Same->Text ||
-        Its->Number != Same->Number)
-      return nullptr;
-    if (Its->K == CExpr::Kind::Capture)
-      return Its->Number == 1 ? Pointer : nullptr;
-    if (Its->K != CExpr::Kind::Prefix || Its->Text != "*")
-      return nullptr;
-  }
-}
-
-bool onlyChecksFrees(const Automaton &A) {
-  if (A.States.size() != 1 || A.States[0].IsTarget)
-    return false;
-  llvm::StringSet<> Checks, Adds;
-  for (const Transition &T : A.States[0].Transitions) {
-    const StringRef Callee = calleeOf(*T.When);
-    if (T.To == Transition::Target::Error)
-      return false;
-    // Ignore the transitions for functions that free their second or third
-    // argument, because the ownership analysis gives up on programs that call
-    // them. Also ignore the transition for mapped pages, which that analysis
-    // does not treat as heap blocks.
-    if (traitNamed(Callee) == Trait::Frees2 ||
-        traitNamed(Callee) == Trait::Frees3 || Callee == "__model_pages")
-      continue;
-    const auto AllocatesViaParameter = [](StringRef Name) {
-      return has(Name, Trait::AllocatesAt1);
-    };
-    const std::optional<Trait> Class = traitNamed(Callee);
-    const bool UsesOutParameter =
-        Class ? llvm::all_of(functionsOf(*Class), AllocatesViaParameter)
-              : AllocatesViaParameter(Callee);
-    const bool IsOfAll = !T.Where || T.Where->K == TypeTest::Kind::Library;
-    for (const Action &Each : T.Actions) {
-      const StringRef Text = Each.Text;
-      if (Each.K == Action::Kind::Do) {
-        if (Text.contains("ADD("))
-          Adds.insert(Callee);
-        if (Text.contains("REMOVE(") && Callee != "DEALLOCATOR" &&
-            Callee != "REALLOCATOR" && !UsesOutParameter)
-          return false;
-      }
-      if (Each.K != Action::Kind::Assert)
-        continue;
-      const CExpr *Block = Each.Expr ? matchNullOrHas(*Each.Expr) : nullptr;
-      const bool IsIndirect = Block && Block->K == CExpr::Kind::Prefix;
-      if (!Block || !IsOfAll || IsIndirect != UsesOutParameter ||
-          (!UsesOutParameter && Callee != "DEALLOCATOR" &&
-           Callee != "REALLOCATOR"))
-        return false;
-      Checks.insert(Callee);
-    }
-  }
-  return !Checks.empty() && Adds.count("ALLOCATOR") &&
-         Adds.count("REALLOCATOR") &&
-         llvm::all_of(Checks, [&](const auto &Each) {
-           return Each.first() == "DEALLOCATOR" || Adds.count(Each.first());
-         });
 }
 
 namespace {

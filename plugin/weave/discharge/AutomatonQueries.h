@@ -19,15 +19,18 @@
 
 namespace transver {
 
+/// Returns true if \p A reacts to the end of the program.
+bool matchesExit(const Automaton &A);
+
+/// Like matchesExit(), but a state `AT EXIT` counts too.
+bool reactsAtEnd(const Automaton &A);
+
+/// Returns true if the static race analysis decides the property of \p A.
+bool onlyChecksRaces(const Automaton *A);
+
 /// Returns true if automaton \p A checks only for memory leaks, that is, all
 /// its assertions have the form `!LOST(set)`.
 bool onlyChecksLeaks(const Automaton &A);
-
-/// Returns true if automaton \p A checks only that valid pointers are passed to
-/// deallocation and reallocation functions. To qualify, \p A must insert the
-/// results of all allocation functions into its set of live blocks, and remove
-/// only blocks that are freed.
-bool onlyChecksFrees(const Automaton &A);
 
 /// Returns true if the program calls none of the allocation functions whose
 /// results \p A tracks, so that nothing can leak.

@@ -3,10 +3,9 @@
 
 #include "weave/discharge/InferredFacts.h"
 #include "analysis/effects/PointerAlignment.h"
-#include "analysis/init/HeapInit.h"
 #include "analysis/races/Races.h"
-#include "analysis/value/BufferBounds.h"
 #include "analysis/value/IntervalAnalysis.h"
+#include "analysis/value/MemoryFacts.h"
 #include "analysis/value/StackUsage.h"
 #include "support/Library.h"
 #include "support/Types.h"
@@ -27,10 +26,6 @@ InferredFacts::InferredFacts(UnitCFAs &Unit)
       Loops(findTerminatingLoops(Context, Known)) {
   ArePointersAligned = Unit.isWholeProgram() && !findMisalignedPointer(Context);
   const SanitizerSet Enabled = Context.getLangOpts().Sanitize;
-  if (Unit.HasMain && Enabled.has(SanitizerKind::Address))
-    Owned = analyzeOwnership(Context, Known, /*MayFail=*/false);
-  IsMemoryInitialized = Unit.HasMain && Enabled.has(SanitizerKind::Memory) &&
-                        findUntrackedUninitRead(Context, &Known).empty();
   if (Unit.HasMain && Enabled.has(SanitizerKind::Thread))
     Racy = findRacyOperations(Context);
   // After a jump, the sum would include frames that have ended.
@@ -44,32 +39,24 @@ bool InferredFacts::hasNothingFor(const Automaton &A) const {
 }
 
 bool usesInferredFacts(const Automaton &A) {
-  const StringRef Blocks[] = {
-      "INFERRED",  "REACHABLE", "RANKING",   "INITIALIZED", "OWNED",
-      "LEAK_FREE", "IF_PROVED", "RACE_FREE", "FRAME_BOUND", "STACK_BOUND"};
+  const StringRef Blocks[] = {"INFERRED",    "REACHABLE",  "RANKING",
+                              "INITIALIZED", "IF_PROVED",  "RACE_FREE",
+                              "FRAME_BOUND", "STACK_BOUND"};
   return llvm::any_of(
       Blocks, [&](StringRef Block) { return usesBuildingBlock(A, Block); });
 }
 
-ValueFacts InferredFacts::about(const Expr *E, const Site &S) const {
+ValueFacts InferredFacts::about(const Expr *E) const {
   ValueFacts Facts;
   if (!E || !isVisibleAtFileScope(E->getType()))
     return Facts;
   const QualType T = E->getType();
-  if (S.E->Op.K == Operation::Kind::Call && T->isObjectPointerType()) {
-    const Expr *Argument = asPointer(E, Context)->IgnoreParenImpCasts();
-    Facts.Buffer = Known.ArgumentExtents.lookup(Argument);
-    Facts.IsNonNull = Known.StringArguments.count(Argument);
-    Facts.IsString =
-        Facts.IsNonNull || Facts.Buffer.Length != Extent::Unbounded;
-    return Facts;
-  }
   E = E->IgnoreParens();
   const Interval *Range = Known.find(E);
   if (Range && T->isObjectPointerType() && Range->Low.isStrictlyPositive()) {
     Facts.IsNonNull = true;
     Facts.IsString = Known.Strings.count(E);
-    Facts.Buffer.Capacity = Known.Capacity.lookup(E);
+    Facts.Capacity = Known.Capacity.lookup(E);
   } else if (Range && T->isIntegerType() &&
              !interval::leq(intervalOfType(T, Context), *Range)) {
     Facts.Range = *Range;
@@ -95,10 +82,8 @@ bool InferredFacts::isVacuous(const CExpr &Condition, const Bindings &Bound,
   const StringRef Block = Condition.Operands[0]->Text;
   return (Block == "REACHABLE" && isReachable(S)) ||
          (Block == "IF_PROVED" && !proves(*Condition.Operands[1], Bound)) ||
-         (Block == "OWNED" && !Owned.HasNoInvalidFree) ||
-         (Block == "LEAK_FREE" && !Owned.HasNoLeak) ||
          (Block == "INFERRED" &&
-          about(Bound[Condition.Operands[1]->Number].E, S).empty());
+          about(Bound[Condition.Operands[1]->Number].E).empty());
 }
 
 } // namespace transver

@@ -10,7 +10,6 @@
 #ifndef TRANSVER_WEAVE_DISCHARGE_INFERREDFACTS_H
 #define TRANSVER_WEAVE_DISCHARGE_INFERREDFACTS_H
 
-#include "analysis/ownership/Ownership.h"
 #include "analysis/value/SimpleTermination.h"
 #include "product/Product.h"
 
@@ -22,19 +21,17 @@ struct ValueFacts {
   bool IsNonNull = false;
   /// The following hold for a pointer unless it is null.
   bool IsString = false;
-  Extent Buffer;
+  uint64_t Capacity = 0; ///< A lower bound of the accessible bytes.
 
-  bool empty() const {
-    return !Range && !IsNonNull && !IsString && !Buffer.Capacity;
-  }
+  bool empty() const { return !Range && !IsNonNull && !IsString && !Capacity; }
 };
 
 struct InferredFacts {
   /// Runs the analyses on \p Unit.
   explicit InferredFacts(UnitCFAs &Unit);
 
-  /// Returns the facts about \p E, an operand of the operation at \p S.
-  ValueFacts about(const clang::Expr *E, const Site &S) const;
+  /// Returns the facts about the operand \p E.
+  ValueFacts about(const clang::Expr *E) const;
   bool isReachable(const Site &S) const {
     return !Known.Unreachable.count(S.E->Op.Node);
   }
@@ -50,11 +47,6 @@ struct InferredFacts {
   clang::ASTContext &Context;
   const KnownValues Known;
   const TerminatingLoops Loops;
-  /// The facts about ownership, if AddressSanitizer is there to test them.
-  Ownership Owned;
-  /// No aggregate or allocation is read uninitialized, and MemorySanitizer is
-  /// there to test that.
-  bool IsMemoryInitialized = false;
   bool ArePointersAligned = false;
   /// The operations that may race, if ThreadSanitizer can test the others.
   std::optional<llvm::DenseSet<const clang::Stmt *>> Racy;

@@ -3,7 +3,7 @@
 
 #include "weave/discharge/StaticProof.h"
 #include "analysis/effects/PointerAlignment.h"
-#include "analysis/value/BufferBounds.h"
+#include "analysis/value/MemoryFacts.h"
 #include "support/Compat.h"
 #include "support/Convert.h"
 #include "support/Library.h"
@@ -107,6 +107,14 @@ const Expr *withoutCasts(const Expr *E) {
   return E;
 }
 
+bool isKnownString(const Expr *E, const KnownValues &Known) {
+  if (const auto *Text =
+          dyn_cast<clang::StringLiteral>(E->IgnoreParenImpCasts()))
+    return Text->getCharByteWidth() == 1;
+  E = withoutCasts(E);
+  return E && (Known.Strings.count(E) || Known.ModelStrings.count(E));
+}
+
 class Evaluator {
 public:
   Evaluator(const Bindings &Bound, ASTContext &Context,
@@ -199,17 +207,6 @@ private:
     const Interval *Value = Known->find(E);
     return Value && Value->Low.isStrictlyPositive();
   }
-  /// Returns true if the matched operation is `p[E]` or `p + E`, and is known
-  /// to stay within the object at p.
-  bool isOffsetInBounds(const Expr *E) const {
-    const Expr *Whole = Known ? Bound[0].E : nullptr;
-    if (const auto *Element = dyn_cast_or_null<ArraySubscriptExpr>(Whole))
-      return Element->getIdx()->IgnoreParenImpCasts() ==
-                 E->IgnoreParenImpCasts() &&
-             Known->InBounds.count(Element);
-    const auto *Sum = dyn_cast_or_null<BinaryOperator>(Whole);
-    return Sum && Sum->getOpcode() == BO_Add && isBoundedString(Sum);
-  }
   std::optional<Values> evaluateCapture(unsigned N) {
     if (N == 0 || N >= Bound.size() || !Bound[N].E)
       return std::nullopt;
@@ -218,18 +215,12 @@ private:
     if (E->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent) &&
         E->getType()->isPointerType())
       return Values{number(0).Range, true};
-    if (isNeverNull(E) || isKnownObject(E) || isBoundedString(E))
+    if (isNeverNull(E) || isKnownObject(E))
       return Values{{APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)},
                     true};
     if (!intervalOf(E, Context, V.Range, Known))
       return std::nullopt;
     V.IsUnsigned = E->getType()->isUnsignedIntegerOrEnumerationType();
-    // An unsigned offset that stays within its object is smaller than the
-    // address space.
-    if (const APInt Limit = APInt::getLowBitsSet(Bits, 47);
-        V.IsUnsigned && V.Range.Low.sle(Limit) && V.Range.High.sgt(Limit) &&
-        isOffsetInBounds(E))
-      V.Range.High = Limit;
     return V;
   }
 
@@ -396,21 +387,11 @@ private:
         return Known->ModelStrings.count(E);
     }
   }
-  /// Returns true if the buffer-bounds analysis shows that \p E points to a
-  /// null-terminated string.
-  bool isBoundedString(const Expr *E) const {
-    return Known && E->getType()->isPointerType() &&
-           Known->StringArguments.count(
-               asPointer(E, Context)->IgnoreParenImpCasts());
-  }
   /// Returns true if the operand that the pattern captured as `$N` is known to
   /// point to a null-terminated string.
   bool isString(unsigned N) const {
     const Expr *E = N && N < Bound.size() ? Bound[N].E : nullptr;
-    if (E && isBoundedString(E))
-      return true;
-    E = E && Known ? withoutCasts(E) : nullptr;
-    return E && (Known->Strings.count(E) || Known->ModelStrings.count(E));
+    return E && Known && isKnownString(E, *Known);
   }
   static bool isBlockOnCapture(const CExpr &E, StringRef Block, unsigned N) {
     return E.K == CExpr::Kind::Call && E.Operands.size() == 2 &&
@@ -427,23 +408,14 @@ private:
       return false;
     if (isModelStringRead(E))
       return true;
-    const Expr *Access = stripMembers(E);
-    if (Known->InBounds.count(Access) || isa<CompoundLiteralExpr>(Access))
+    if (isa<CompoundLiteralExpr>(stripMembers(E)))
       return true;
     const uint64_t Size = sizeInBytes(E->getType(), Context);
     return Size && capacityAt(E) >= Size;
   }
-  /// Returns the bounds that the buffer-bounds analysis found for the pointer
-  /// \p E: the capacity of the buffer and the length of the string in it.
-  Extent extentOf(const Expr *E) const {
-    return Known->ArgumentExtents.lookup(
-        asPointer(E, Context)->IgnoreParenImpCasts());
-  }
   uint64_t capacityOfCapture(unsigned N) const {
     const Expr *E = N && N < Bound.size() ? Bound[N].E : nullptr;
-    return E && E->getType()->isPointerType()
-               ? std::max(capacityOf(E), extentOf(E).Capacity)
-               : 0;
+    return E && E->getType()->isPointerType() ? capacityOf(E) : 0;
   }
 
   /// Returns true if \p Call copies at most one element of an array variable to another element, or to itself.
@@ -476,8 +448,7 @@ private:
       return true;
     const auto *Call = dyn_cast_or_null<CallExpr>(Bound[0].E);
     return Call && Call->getNumArgs() > 1 && Known &&
-           (Known->DisjointArguments.count(Call) ||
-            copiesBetweenElements(*Call)) &&
+           copiesBetweenElements(*Call) &&
            Call->getArg(0)->IgnoreParenCasts() == First->IgnoreParenCasts() &&
            Call->getArg(1)->IgnoreParenCasts() == Second->IgnoreParenCasts();
   }
@@ -528,14 +499,7 @@ private:
       const auto *Text = dyn_cast_or_null<clang::StringLiteral>(Object);
       if (Text && Text->getCharByteWidth() == 1)
         return number(Text->getString().split('\0').first.size());
-      const Expr *Pointer = N ? Bound[N].E : nullptr;
-      const uint64_t Length = Pointer && Pointer->getType()->isPointerType()
-                                  ? extentOf(Pointer).Length
-                                  : Extent::Unbounded;
-      return Length == Extent::Unbounded
-                 ? std::nullopt
-                 : std::optional<Values>(
-                       {{APInt(Bits, 0), APInt(Bits, Length)}, true});
+      return std::nullopt;
     }
     if (Known && Block == "ROOM") {
       Values Capacity = NonZero; // Only the lower bound is known.
@@ -595,9 +559,7 @@ bool printsValidStrings(const CallExpr &Call, const KnownValues *Known) {
   return isa<clang::StringLiteral>(
              Call.getArg(Format)->IgnoreParenImpCasts()) &&
          llvm::all_of(Variadic, [&](const Expr *E) {
-           return !E->getType()->isPointerType() ||
-                  Known->StringArguments.count(
-                      asPointer(E, F->getASTContext())->IgnoreParenImpCasts());
+           return !E->getType()->isPointerType() || isKnownString(E, *Known);
          });
 }
 

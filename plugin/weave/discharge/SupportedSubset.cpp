@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/SupportedSubset.h"
-#include "analysis/value/Memory.h"
+#include "analysis/value/MemoryFacts.h"
 #include "output/ProgramFacts.h"
 #include "support/Compat.h"
 #include "support/Library.h"

@@ -79,9 +79,8 @@ bool AssignedFlags::needsTest(const Expr &E, unsigned Cell,
   if (!usesBuildingBlock(*Unit.Automata[S.Automaton], "INITIALIZED"))
     return IsTracked;
   // The audit tests exactly the reads that would otherwise be discharged.
-  return isVisibleAtFileScope(E.getType()) &&
-         (IsTracked ? !mayBeUninitialized(Cell, S)
-                    : Unit.Inferred->IsMemoryInitialized);
+  return isVisibleAtFileScope(E.getType()) && IsTracked &&
+         !mayBeUninitialized(Cell, S);
 }
 
 void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,

@@ -6,6 +6,7 @@
 #include "support/Types.h"
 #include "weave/discharge/UntrackedPointers.h"
 #include "weave/ghost/Arrays.h"
+#include "weave/ghost/ObjectSizes.h"
 #include "weave/ghost/Watched.h"
 #include "weave/runtime/NativeRuntime.h"
 #include "weave/unit/Names.h"
@@ -62,6 +63,11 @@ constexpr unsigned MaxHolders = 8;
 /// many pointer-sized words of each global variable or library-owned block.
 constexpr uint64_t MaxScannedWords = 8;
 
+/// The words that one iteration of the leak search examines, if it is unrolled.
+constexpr unsigned Stride = 16;
+/// How much of an object it examines if the size is not constant, and at most.
+constexpr uint64_t UsualBytes = 256, MaxBytes = 16384;
+
 constexpr const char *TableMayOverflow =
     "paths with more live allocations than the table can hold are not checked";
 
@@ -91,14 +97,14 @@ SmallVector<c::Substitution, 12> holesOfSet(const std::string &Stem,
       {"CHOICE", IsCBMC ? CBMCChoice : "__VERIFIER_nondet_bool"},
       {"VALID", ValidMemory},
       {"HOLDERS", MaxHolders},
-      {"ASKED",
-       Opts.Explain
-           ? c::statements("extern void __transver_asked($0); "
-                           "__transver_asked(($0)($1)($2_$3));",
-                           explainInteger(false, Unit.Context),
-                           Unit.AddressType, Stem,
-                           Unit.isNative() ? "sorted[i]->at" : "block[i].at")
-           : Code()}};
+      {"STRIDE", Opts.mayUseMacros() ? Stride : 1},
+      {"ASKED", Opts.Explain
+                    ? c::statements("extern void __transver_asked($0); "
+                                    "__transver_asked(($0)($1)($2_$3));",
+                                    explainInteger(false, Unit.Context),
+                                    Unit.AddressType, Stem,
+                                    Unit.isNative() ? "sorted[i]->at" : "at[i]")
+                    : Code()}};
   Substitutions.push_back(
       {"OTHERS", c::list(LateGuessC.lines("others", Substitutions), " ")});
   return Substitutions;
@@ -176,7 +182,18 @@ Codes Blocks::linesOf(const c::Fixed &File, StringRef Part, const Set &S,
                       ArrayRef<c::Substitution> More) const {
   auto Substitutions = holesOfSet(S.Stem, isSequentialized(), Unit);
   llvm::append_range(Substitutions, More);
-  return File.lines(Part, Substitutions);
+  Substitutions.append(
+      {{"PERBLOCK", S.BlockStrides},
+       {"PERVARIABLE", S.VariableStrides},
+       {"LIMIT", Unit.Opts.mayUseMacros() ? c::statement(c::call(c::LimitMacro))
+                                          : Code()}});
+  Codes Lines = File.lines(Part, Substitutions);
+  if (S.K == Kind::Table && !Unit.Opts.Explain && !Unit.Opts.ChoosesNothing)
+    for (Code &Line : Lines)
+      Line = Unit.unroll(Line, Part == "scan"
+                                   ? std::max(S.BlockStrides, S.VariableStrides)
+                                   : std::max(Unit.Opts.Blocks, Stride));
+  return Lines;
 }
 
 Blocks::Kind Blocks::kindOf(const Automaton &A) const {
@@ -201,7 +218,22 @@ Blocks::Set &Blocks::get(unsigned Index, StringRef Name) {
   const Automaton &A = *Unit.Automata[Index];
   Sets.push_back({Index, Name.str(),
                   Unit.Fresh.fresh(A.Name + "_" + Name.str()), kindOf(A)});
-  return Sets.back();
+  Set &S = Sets.back();
+  if (S.K == Kind::Table && Unit.Opts.mayUseMacros()) {
+    const uint64_t Least = Unit.IsOpen ? UsualBytes : 1,
+                   Step = Stride *
+                          Unit.Context.getTypeSize(Unit.Context.VoidPtrTy) / 8;
+    const auto Strides = [&](uint64_t Bytes) -> unsigned {
+      return llvm::divideCeil(
+          std::max<uint64_t>(std::clamp(Bytes, Least, MaxBytes),
+                             Unit.Opts.ScanBytes),
+          Step);
+    };
+    const ObjectSizes Largest(Unit.Context, UsualBytes);
+    S.BlockStrides = Strides(Largest.Block);
+    S.VariableStrides = Strides(Largest.Variable);
+  }
+  return S;
 }
 
 void Blocks::declare(Set &S) {
@@ -239,7 +271,7 @@ Code Blocks::function(unsigned Automaton, StringRef Name, StringRef Keyword) {
       return K.Function;
   const auto Defined = [&]() -> Code {
     if (isWatched())
-      return Watched::function(Keyword);
+      return watchedFunction(Keyword);
     Set &S = get(Automaton, Name);
     if (Keyword != "LOST" || !(neverReportsLeaks() || isSequentialized()))
       return define(S, Keyword);
@@ -329,6 +361,21 @@ Codes Blocks::prologue() {
   return Texts;
 }
 
+Code Blocks::scan(const Set &S, const Global &G) const {
+  const uint64_t Parts = llvm::divideCeil(G.SizeInPointers, Stride);
+  if (Parts < 2 || Parts > c::MaxUnrolled || G.Name == "i0" ||
+      !Unit.Opts.mayUseMacros())
+    return c::statements("$0_scan(&$1, sizeof $1);", S.Stem, G.Name);
+  // The last part overlaps the one before it.
+  return Unit.unroll(
+      c::statements(
+          "{ unsigned i0; for (i0 = 0; i0 < $2; i0++) "
+          "$0_scan((void *const volatile *)&$1 + (i0 + 1 < $2 ? i0 * $3 "
+          ": $4), $3 * sizeof(void *)); }",
+          S.Stem, G.Name, Parts, Stride, G.SizeInPointers - Stride),
+      Parts);
+}
+
 Codes Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
   // The leak check of another unit scans these variables too.
   const bool SharesGlobals =
@@ -370,11 +417,11 @@ Codes Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
     if (!HasCheck && !SharesGlobals)
       continue;
     if (!Unit.isNative())
-      Texts.append(linesOf(TableC, "scan", S));
+      for (const char *Part : {"stride", "scan"})
+        Texts.append(linesOf(TableC, Part, S));
     Codes Scans;
     for (const Global &G : Globals)
-      Scans.push_back(
-          c::statements("$0_scan(&$1, sizeof $1);", S.Stem, G.Name));
+      Scans.push_back(scan(S, G));
     const c::Substitution ScanAll{"GLOBALS", c::list(Scans, " ")};
     if (Unit.IsOpen)
       Texts.append(linesOf(SharedGlobalsC, "units", S));

@@ -79,11 +79,11 @@ public:
 
   /// Returns true if the instrumentation can omit the DO actions of \p A, which
   /// update its variables and sets. This is the case if the verifier or the
-  /// run-time allocator tracks the memory blocks itself and no condition reads
+  /// sanitizer tracks the memory blocks itself and no condition reads
   /// a variable of \p A.
   bool canDropUpdates(const Automaton &A) const;
 
-  /// Returns true if the run-time allocator implements the sets (Watched.h).
+  /// Returns true if AddressSanitizer implements the sets (Watched.h).
   bool isWatched() const { return Unit.Opts.IsPart; }
 
   /// Returns true if the instrumentation uses any operation on a set of blocks,
@@ -129,6 +129,8 @@ private:
     std::string Name, Stem;
     Kind K;
     bool Declared = false;
+    /// The reach of the leak search in an allocation, and in a variable.
+    unsigned BlockStrides = 1, VariableStrides = 1;
   };
   Kind kindOf(const Automaton &A) const;
   Set &get(unsigned Index, llvm::StringRef Name);
@@ -136,6 +138,8 @@ private:
   /// weave/runtime) for set \p S. \p More fills additional placeholders.
   Codes linesOf(const c::Fixed &File, llvm::StringRef Part, const Set &S,
                 llvm::ArrayRef<c::Substitution> More = {}) const;
+  /// Returns the code that searches \p G for pointers into the blocks of \p S.
+  Code scan(const Set &S, const Global &G) const;
   void declare(Set &S);
   Code define(Set &S, llvm::StringRef Keyword);
 

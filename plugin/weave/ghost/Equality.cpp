@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Equality.h"
-#include "weave/shadow/WriteSummary.h"
 
 using namespace clang;
 
@@ -115,11 +114,7 @@ bool Equality::compare(const Code &A, const Code &B, QualType T, unsigned Depth,
       return false;
     const Code Loop = c::statements("for (i$0 = 0; i$0 < $1; i$0++) $2", Depth,
                                     Count, c::braces(c::sequence(Inner)));
-    // A larger array is compared only if it is read through an alias. Unrolling
-    // that would cost CBMC minutes even if it is not.
-    Body.push_back(Count * countScalars(Element, Context) <= MaxCopiedScalars
-                       ? Unit.unroll(Loop, Count)
-                       : Loop);
+    Body.push_back(Unit.unroll(Loop, Count));
     return true;
   };
   if (const auto *Array = Context.getAsConstantArrayType(T))

@@ -5,7 +5,7 @@
 #include "automaton/Monitors.h"
 #include "product/CallTargets.h"
 #include "weave/OpenUnit.h"
-#include "weave/UnitReport.h"
+#include "weave/discharge/AutomatonQueries.h"
 #include "weave/runtime/NativeRuntime.h"
 #include "clang/Basic/TargetInfo.h"
 
@@ -69,9 +69,7 @@ GhostState::GhostState(UnitWeave &Unit, UnitCFAs &CFAs) : Unit(Unit) {
     Handlers.emplace(Unit, CFAs);
   if (Any(usesAssigned))
     Unit.Flags = &Flags;
-  if (Unit.BlockSets && Sets.isWatched())
-    Watch.emplace(Unit, CFAs);
-  else if (Sets.anyChecksLeaks())
+  if (!Sets.isWatched() && Sets.anyChecksLeaks())
     RootsOf.emplace(Unit, CFAs, Sets);
   if (Any([&](const Automaton &A) { return Sets.missesArrays(A); }) &&
       !Pointed.emplace(Unit, CFAs).empty())
@@ -85,8 +83,6 @@ void GhostState::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     RootsOf->prepare(I, C, Sites);
   if (Pointed && Pointed->concerns(I))
     Pointed->prepare(I, C, Sites);
-  if (Watch)
-    Watch->prepare(I, C, Sites);
   if (Handlers)
     Handlers->prepare(*C.Function, Sites);
 }
@@ -97,29 +93,17 @@ Codes GhostState::epilogue() {
     Lines.append(Sets.epilogue(RootsOf->globals()));
   if (Handlers)
     Lines.append(Handlers->Epilogue);
-  if (Watch) {
-    Lines.push_back(Watch->epilogue());
-    Watches =
-        !Lines.back().empty() || Watch->registersLocals() || Sets.isUsed();
-  }
-  if (Watches)
-    // The run-time allocator prints warnings with `write`, and the output
-    // declares `write` only together with the error function, so mark that as
-    // used.
-    Unit.Prims.markUsed(c::UsesError);
   return Lines;
 }
 
 Codes GhostState::prologue() {
   Codes Lines = Sets.prologue();
+  if (Sets.isWatched() && Sets.isUsed())
+    Lines.push_back(watchedDefinitions(Unit));
   Lines.append(Elements.prologue());
   if (Handlers)
     Lines.append(Handlers->Prologue);
   return Lines;
-}
-
-Codes GhostState::afterRuntime() const {
-  return {Watches ? Watch->prologue() : Code()};
 }
 
 } // namespace transver

@@ -39,26 +39,26 @@ public:
   /// Returns true if function \p I must update ghost variables even if no
   /// automaton matches any of its operations.
   bool concerns(unsigned I) const {
-    return Watch || (Shadow && Shadow->concerns(I)) ||
+    return (Shadow && Shadow->concerns(I)) ||
            (RootsOf && RootsOf->concerns(I)) ||
            (Pointed && Pointed->concerns(I));
   }
   /// Returns true if the site \p S needs no instrumentation because the
-  /// run-time allocator already does its work. May also remove individual
+  /// sanitizer already does its work. May also remove individual
   /// unnecessary transitions from \p S.
-  bool isNeedless(Site &S) const { return Watch && Watch->isNeedless(S); }
+  bool isNeedless(Site &S) const {
+    return Unit.BlockSets && Sets.isWatched() && isLeftToSanitizer(S, Unit);
+  }
   /// Instruments the function with index \p I, whose CFA is \p C, so that it
   /// keeps the ghost variables up to date. Adds token edits and entries of \p
   /// Sites for this.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
   /// Returns the definitions for the end of the output. Call this before
-  /// prologue() and afterRuntime().
+  /// prologue().
   Codes epilogue();
-  /// Return the definitions that go before and after the native runtime at the
-  /// top of the output.
+  /// Returns the definitions for the top of the output.
   Codes prologue();
-  Codes afterRuntime() const;
 
 private:
   UnitWeave &Unit;
@@ -68,9 +68,7 @@ private:
   AssignedFlags Flags{Unit};
   std::optional<Roots> RootsOf;
   std::optional<SharedHandlers> Handlers;
-  std::optional<Watched> Watch;
   std::optional<Arrays> Pointed;
-  bool Watches = false; ///< True if the output calls the allocator runtime.
 };
 
 } // namespace transver

@@ -3,15 +3,15 @@
 
 #include "weave/ghost/Roots.h"
 #include "analysis/effects/CallGraph.h"
-#include "product/Candidates.h"
+#include "product/TransitionFilter.h"
 #include "support/Library.h"
 #include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
-#include "weave/ghost/Watched.h"
 #include "weave/unit/Names.h"
 #include "weave/unit/OtherUnits.h"
 #include "weave/unit/SiteText.h"
+#include "clang/AST/Attr.h"
 
 using namespace clang;
 
@@ -28,6 +28,27 @@ bool mayEnd(UnitCFAs &CFAs, const CallExpr *Call) {
   return llvm::any_of(programEnds(), [&](StringRef Name) {
     return IsEnd(Name) && CFAs.mayHold(Call, Name);
   });
+}
+
+/// Removes the `register` specifier from \p V so that its address can be taken.
+/// Returns false if that is impossible.
+bool unregister(const VarDecl &V, UnitWeave &Unit) {
+  if (V.getStorageClass() != SC_Register)
+    return true;
+  const auto *Parameter = dyn_cast<ParmVarDecl>(&V);
+  TokenIndex At = Unit.Tokens.indexOf(V.getBeginLoc());
+  const TokenIndex Name = Unit.Tokens.indexOf(V.getLocation());
+  while (At < Name && !Unit.Tokens[At].is(tok::kw_register))
+    ++At;
+  // Among other cases, keep `register` in a parameter such as `register *p`,
+  // which has the implicit type int and would not be a declaration without the
+  // keyword.
+  if (V.hasAttr<AsmLabelAttr>() || At >= Name || Name == Unit.Tokens.size() ||
+      (Parameter && Unit.Tokens[At + 1].is(tok::star)))
+    return false;
+  if (!Unit.Edits.isReplaced({At, At + 1}))
+    Unit.Edits.replace({At, At + 1}, Parameter ? " " : "auto");
+  return true;
 }
 
 } // namespace

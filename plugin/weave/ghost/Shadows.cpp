@@ -29,7 +29,7 @@ static PlanOptions getPlanOptions(const UnitWeave &Unit) {
   W.Unfair = Unit.Opts.Unfair;
   W.IsExecuted = Unit.isNative();
   W.AllowsRaces = Unit.isNative() || Unit.Opts.Avoids & AvoidThreads;
-  W.LimitsCopies = Unit.Opts.mayUseMacros();
+  W.LimitsCopies = W.SeesMismatches = Unit.Opts.mayUseMacros();
   if (W.Shadows && Unit.IsOpen && !Unit.isNative() && !Unit.Opts.Explain)
     W.MayHaveSummary = mayHaveSummary;
   W.Only = Unit.Opts.Loops;

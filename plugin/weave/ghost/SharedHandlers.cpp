@@ -50,11 +50,17 @@ Code SharedHandlers::define(const List &L, StringRef Part, Codes &To) {
   const std::string Stem = std::string("__transver_") + L.Register,
                     Function = Stem + "_" + Part.str();
   if (Defined.insert(Function).second)
-    To.push_back(SharedHandlersC.part(Part, {{"LIST", Stem},
-                                             {"WEAK", WeakVariable},
-                                             {"ROOM", MaxHandlers},
-                                             {"REGISTER", L.Register},
-                                             {"EXIT", L.Exit}}));
+    To.push_back(Unit.unroll(
+        SharedHandlersC.part(
+            Part, {{"LIST", Stem},
+                   {"WEAK", WeakVariable},
+                   {"ROOM", MaxHandlers},
+                   // A constant lets symbolic execution skip the empty slots.
+                   {"TOP", Unit.Opts.mayUseMacros() ? Code(MaxHandlers - 1)
+                                                    : Code(Stem + "_count")},
+                   {"REGISTER", L.Register},
+                   {"EXIT", L.Exit}}),
+        MaxHandlers));
   return Function;
 }
 

@@ -3,10 +3,24 @@
 
 #include "weave/ghost/StateFlags.h"
 #include "support/Compat.h"
+#include "llvm/Support/Regex.h"
 
 using namespace clang;
 
 namespace transver {
+
+/// Returns true if \p Call scans for a number first. At other text it then returns 0 forever.
+static bool mayStayAtMismatch(const CallExpr &Call) {
+  const FunctionDecl &F = *Call.getDirectCallee();
+  const auto *Format =
+      has(F, Trait::Scans) && F.getNumParams()
+          ? dyn_cast<StringLiteral>(
+                Call.getArg(F.getNumParams() - 1)->IgnoreParenImpCasts())
+          : nullptr;
+  return Format && Format->getCharByteWidth() == 1 &&
+         llvm::Regex("^[[:space:]]*%[0-9]*[hlLjzt]*[diuoxXfeg]")
+             .match(Format->getString());
+}
 
 StateFlags::StateFlags(UnitWeave &Unit, const ShadowStorage &Storage,
                        const ShadowPlan &Plan)
@@ -159,6 +173,12 @@ Code StateFlags::note(const NoteAt &N, const OperandText &Text, bool IsAlone) {
   case Note::Discard:
     return Set(unitFlag("discarded"));
   case Note::Read: {
+    if (TestsEndOfFile && Unit.Opts.mayUseMacros() &&
+        mayStayAtMismatch(*cast<CallExpr>(N.Subject)))
+      return c::sequence(
+          {Set(unitFlag("discarded"), c::quote("$0 > 0", Text(N.Subject))),
+           Set(unitFlag("expects_input"), c::quote("!$0", Text(N.Subject))),
+           Set(unitFlag("has_read"), c::quote("$0 < 0", Text(N.Subject)))});
     const bool IsZero = has(*cast<CallExpr>(N.Subject)->getDirectCallee(),
                             Trait::EndOfFileIsZero);
     return c::sequence(

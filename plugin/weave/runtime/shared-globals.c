@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Replaces the part "globals" of table-of-blocks.c in a program of several units. */
 #include "holes.h"
+#define STRIDE 16
 #define GLOBALS /* Scans each global variable of the unit. */
 
 /*- units */
@@ -17,6 +18,7 @@ __attribute__((constructor)) static void SET_register(void) {
 
 /*- globals */
 static void SET_globals(void) {
-  struct SET_unit *unit;
-  for (unit = SET_units; unit; unit = unit->next) unit->scan_globals();
+  struct SET_unit *unit = SET_units;
+  unsigned i;
+  for (;;) { for (i = 0; i < STRIDE; i++) { if (!unit) return; unit->scan_globals(); unit = unit->next; } }
 }

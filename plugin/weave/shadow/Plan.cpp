@@ -240,8 +240,10 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
   P.Errno = Whole.Errno;
   P.UsesLog |= Whole.has(HiddenEffect::Kind::OtherUnit);
   addCaveats(P, Whole);
-  P.TestsEndOfFile = Whole.has(HiddenEffect::Kind::Read) &&
-                     Whole.has(HiddenEffect::Kind::EndOfFileTest);
+  P.TestsEndOfFile =
+      Whole.has(HiddenEffect::Kind::Read) &&
+      (Whole.has(HiddenEffect::Kind::EndOfFileTest) ||
+       (Opts.SeesMismatches && namesAny(Unit.Context, Trait::Scans)));
   P.MayDiscard = mayDiscard(Effects, Whole);
   // When executed, several loops have saved states. The log knows whose it is.
   P.UsesLog |= P.MayDiscard && Opts.IsExecuted;
@@ -346,6 +348,10 @@ void ShadowPlan::planState(Place &P, LoopCycles &Loop) {
   if (!Opts.All)
     Slice = sliceLoop(Loop, Effects, Whole,
                       Opts.IsExecuted && mayDiscard(Effects, Whole));
+  if (Slice && llvm::any_of(Slice->Saved, [&](const SlicedObject &S) {
+        return S.OnlyIfAliased && isTooLarge(S);
+      }))
+    Slice = sliceLoop(Loop, Effects, Whole, /*HasLog=*/true);
   if (Slice && Whole.Hidden.empty() &&
       SavesCounter([&](const VarDecl *V, bool) {
         return Slice->Deciding.count(V) &&
@@ -431,8 +437,15 @@ void ShadowPlan::selectObjects(Place &P, const LoopCycles &Loop,
   if (!Slice)
     return;
   for (const SlicedObject &S : Slice->Saved)
-    if (!S.Object.isInVariable())
+    if (S.OnlyIfAliased && isTooLarge(S))
+      P.UsesLog = true;
+    else if (!S.Object.isInVariable())
       P.Shadow.push_back({S});
+}
+
+bool ShadowPlan::isTooLarge(const SlicedObject &S) const {
+  return Opts.LimitsCopies &&
+         countScalars(S.Object.type(), Unit.Context) > MaxCopiedScalars;
 }
 
 bool ShadowPlan::logsInstead(Place &P, const SlicedObject &Object) {
@@ -441,8 +454,7 @@ bool ShadowPlan::logsInstead(Place &P, const SlicedObject &Object) {
   // The helpers that copy arrays are at file scope.
   const bool IsLocalType = !isKnown(T) && containsArray(T);
   if (V->getStorageClass() == SC_Register ||
-      !(IsLocalType || (Opts.LimitsCopies && !Object.OnlyIfAliased &&
-                        countScalars(T, Unit.Context) > MaxCopiedScalars)))
+      !(IsLocalType || isTooLarge(Object)))
     return false;
   Notes.Hidden.insert(V->getCanonicalDecl());
   refuseVolatile(P, V);

@@ -182,6 +182,8 @@ struct PlanOptions : EffectOptions {
   const llvm::DenseSet<const clang::Stmt *> *Ending = nullptr;
   /// Log the writes to an object that is too large to be compared without a loop.
   bool LimitsCopies = false;
+  /// A scanf() that matches nothing counts as a negative test for the end of the file.
+  bool SeesMismatches = false;
   bool SkipsCounted = false; ///< Also skip loops that have a simple counter.
   /// Restricts instrumentation to `function:NAME` or `line:N`, unless it is
   /// empty.
@@ -277,6 +279,7 @@ private:
   void selectObjects(Place &P, const LoopCycles &Loop, const Effect &Whole,
                      const LoopSlice *Slice);
   void addObject(Place &P, const LoopCycles &Loop, const SlicedObject &Object);
+  bool isTooLarge(const SlicedObject &S) const;
   /// Returns true, and logs the writes to \p Object, if a copy of it is impractical.
   bool logsInstead(Place &P, const SlicedObject &Object);
   void findArgumentReads(Place &P, const LoopCycles &Loop);

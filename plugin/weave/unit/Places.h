@@ -5,9 +5,10 @@
 #define TRANSVER_WEAVE_UNIT_PLACES_H
 
 #include "output/Report.h"
-#include "clang/Basic/LangOptions.h"
+#include "support/options/Options.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/SmallString.h"
+#include "llvm/Support/Path.h"
 
 namespace transver {
 
@@ -24,12 +25,14 @@ void setPlace(Reported &P, clang::SourceLocation Loc,
   P.Column = Where.getColumn();
 }
 
-/// Returns the file name of \p Place as `__FILE__` would spell it. Honoring
+/// Returns the file name of \p Place as debug information would spell it. Honoring
 /// -ffile-prefix-map keeps instrumented object files reproducible.
 inline std::string fileNameInObject(const clang::PresumedLoc &Place,
-                                    const clang::LangOptions &Options) {
+                                    const Options &Opts) {
   llvm::SmallString<256> Name(Place.getFilename());
-  Options.remapPathPrefix(Name);
+  for (const auto &[From, To] : llvm::reverse(Opts.PrefixMap))
+    if (llvm::sys::path::replace_path_prefix(Name, From, To))
+      break;
   return std::string(Name);
 }
 

@@ -170,7 +170,7 @@ std::string describeSite(const Site &S, const FunctionDecl &F,
       Context.getSourceManager().getPresumedLoc(locationOf(S, F));
   std::string Text;
   if (Place.isValid())
-    Text = fileNameInObject(Place, Context.getLangOpts()) + ":" +
+    Text = fileNameInObject(Place, Unit.Opts) + ":" +
            std::to_string(Place.getLine()) + ":" +
            std::to_string(Place.getColumn()) + ": ";
   Text += Unit.Names[S.Automaton];

@@ -149,12 +149,6 @@ bool isOrdered(const Firing &F, const CExpr &E) {
 
 /// Translates an ASSERT or ASSUME action with condition \p E.
 Code translateAssertOrAssume(Firing &F, const Action &Act, const CExpr &E) {
-  if (Act.K == Action::Kind::Assert) {
-    SmallVector<const CExpr *, 4> Conjuncts;
-    addConjuncts(E, Conjuncts);
-    if (Code Access = emitMonitoredAccess(F, Act, Conjuncts); !Access.empty())
-      return Access;
-  }
   Code Condition = markCondition(F, E.Range, F.expression(E));
   if (Act.K == Action::Kind::Assert) {
     // A check of `!x` is printed as `if (x)`.

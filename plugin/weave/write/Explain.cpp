@@ -56,7 +56,7 @@ Code callRuntime(Firing &F, StringRef Function, ArrayRef<Code> Arguments) {
 }
 
 Code placeOfSite(const Firing &F) {
-  return placeArguments(locationOf(F.S, F.Program.F), F.Context);
+  return placeArguments(locationOf(F.S, F.Program.F), F.Unit);
 }
 
 Code nameOfAutomaton(const Firing &F) {
@@ -360,11 +360,12 @@ std::string Explanation::describeAssertion(const Action &Assertion) {
 
 } // namespace
 
-Code placeArguments(SourceLocation Where, const ASTContext &Context) {
-  const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(Where);
+Code placeArguments(SourceLocation Where, const UnitWeave &Unit) {
+  const PresumedLoc Place =
+      Unit.Context.getSourceManager().getPresumedLoc(Where);
   if (Place.isInvalid())
     return c::list({c::literal(""), 0, 0});
-  return c::list({c::literal(fileNameInObject(Place, Context.getLangOpts())),
+  return c::list({c::literal(fileNameInObject(Place, Unit.Opts)),
                   Place.getLine(), Place.getColumn()});
 }
 
@@ -429,7 +430,7 @@ Code emitExplainedError(Firing &F, Codes Values, StringRef Phrase) {
     if (SM.getPresumedLoc(Spelled).isValid() && !Macro.empty())
       Values.push_back(
           callRuntime(F, "note",
-                      {placeArguments(Spelled, F.Context),
+                      {placeArguments(Spelled, F.Unit),
                        c::literal((SM.isMacroArgExpansion(Loc)
                                        ? "written in an argument of macro '"
                                        : "expanded from macro '") +

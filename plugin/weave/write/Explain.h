@@ -58,8 +58,7 @@ Code emitBlockSetEvent(Firing &F, const CExpr &Call);
 // Utilities for built-in functions of automata that emit their own trace calls.
 
 /// Returns the argument list `"file", line, column` for \p Where.
-Code placeArguments(clang::SourceLocation Where,
-                    const clang::ASTContext &Context);
+Code placeArguments(clang::SourceLocation Where, const UnitWeave &Unit);
 /// Returns a call that passes \p Value, labeled \p Name, to the runtime.
 /// Returns empty code if values of type \p T cannot be printed.
 Code emitValue(Firing &F, llvm::StringRef Name, const Code &Value,

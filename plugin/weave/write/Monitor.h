@@ -21,12 +21,6 @@ namespace transver {
 /// null, the error that the current transition leads to.
 Code emitMonitorViolation(Firing &F, const Action *Assertion);
 
-/// Returns code for \p Assertion that output/optimize/AccessChecks.h can speed
-/// up, if this is a monitor and \p Conjuncts are `BASE(x)`, `INBOUNDS(x)` and
-/// `WITHIN(set, BASE(x), ADDRESS(x), SIZE(x))`. Otherwise returns empty code.
-Code emitMonitoredAccess(Firing &F, const Action &Assertion,
-                         llvm::ArrayRef<const CExpr *> Conjuncts);
-
 /// Returns a statement that runs \p Body in each configuration.
 Code emitForEachConfiguration(Firing &F, const Code &Body);
 

@@ -248,7 +248,10 @@ Code SiteWriter::writeCall(Firing &F) {
   Firing Inside{Program, F.S, G, F.Text};
   Inside.Helper = &Helper;
   // Sites can share a helper if it tells them that it has failed. Otherwise the message is in its body.
+  // A later pass takes reach_error() for the end of the execution.
   const bool ReturnsFailure = Unit.Opts.NamesViolations && !F.Returned &&
+                              !Unit.Opts.Question.OverApproximates &&
+                              !Unit.Opts.Question.IsLiveness &&
                               messagesOf(F.S, Unit).size() == 1;
   Inside.Where = ReturnsFailure ? "(reach_error(), __transver_fails = 1)"
                  : Unit.Opts.NamesViolations ? ""

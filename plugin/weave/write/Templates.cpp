@@ -49,8 +49,7 @@ bool capturesFloat(const Site &S, const Alternative &Alt) {
 const Alternative *templateOf(const Site &S, const UnitWeave &Unit) {
   const Automaton &A = *Unit.Automata[S.Automaton];
   if (Unit.Opts.Explain || Unit.Marks || A.States.size() != 1 ||
-      !A.ElementSets.empty() || S.Inst ||
-      (Unit.isMonitor() && !A.BlockSets.empty()))
+      !A.ElementSets.empty() || S.Inst)
     return nullptr;
   const Alternative *Alt = certainAlternative(S);
   // A template has one placeholder for the violation.

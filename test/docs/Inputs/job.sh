@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs a CI job from docs/how-to/ci.md in the current directory, on a project with one harmless commit followed by
+# Runs a CI job from docs/projects.md in the current directory, on a project with one harmless commit followed by
 # one that overflows.
 #
 # usage: job.sh JOB.yml [PACKAGE.deb]      (without a package nothing is installed)
@@ -22,4 +22,4 @@ sh -ec "$script"
 echo 'int month(void) { return ms(30); }' >>time.c && commit
 if sh -ec "$script"; then exit 1; fi
 # The uploaded report contains the violation.
-grep 'a signed integer overflows' "$(sed -n -E 's/^ *(sarif_file|junit): //p' "$1")"
+grep 'does not fit int' "$(sed -n -E 's/^ *(sarif_file|junit): //p' "$1")"

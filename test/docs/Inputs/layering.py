@@ -1,4 +1,4 @@
-"""Checks a source tree against the include order of docs/internals/architecture.md, and against the size limits.
+"""Checks a source tree against the include order of docs/contributing.md, and against the size limits.
 
 usage: layering.py DIRECTORY < ORDER
        layering.py --directory-sizes DIRECTORY

@@ -1,6 +1,8 @@
 """Runs the commands in a Markdown file, in one new directory, and compares their output with the file.
 
-usage: session.py FILE.md BIN-DIRECTORY
+usage: session.py FILE.md[#SESSION] BIN-DIRECTORY
+
+A session lasts from the line `<!-- session: SESSION -->` to the next such line.
 
 A block marked `<!-- file: NAME -->` is written to that file, up to its first command. In an indented block, a line
 `$ COMMAND` is a command, and the lines up to the next command are its standard output and error. The line `...`
@@ -50,7 +52,10 @@ def pattern(expected):
 
 
 def main():
-    text = pathlib.Path(sys.argv[1]).read_text()
+    page, _, session = sys.argv[1].partition("#")
+    text = pathlib.Path(page).read_text()
+    if session:
+        text = text.split(f"<!-- session: {session} -->")[1].split("<!-- session: ")[0]
     commands = 0
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as wrappers:
         wrapper = pathlib.Path(wrappers, "transver")

@@ -9,7 +9,7 @@ import subprocess
 import sys
 
 output, command = pathlib.Path(sys.argv[1]), sys.argv[2:]
-at = command.index("--functions")
+at = command.index("--engine")
 assert subprocess.run(command[:at] + ["--json", output] + command[at:], stdout=subprocess.DEVNULL).returncode in (0, 2)
 actual = {(pathlib.Path(loop["file"]).name, loop["line"]): loop
           for function in json.loads(output.read_text()) for loop in function.get("loops", [])}

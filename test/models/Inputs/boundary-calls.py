@@ -28,7 +28,7 @@ def read_table():
         elif line and not line.startswith("#"):
             name, statements, fact, *rest = map(str.strip, line.split(" | "))
             tags = " ".join(rest).split()
-            if tags != ["core"] and not all(re.fullmatch("open:(none|shapes|preconditions|explore|cbmc)", t) for t in tags):
+            if tags != ["core"] and not all(re.fullmatch("open:(none|shapes|explore|cbmc)", t) for t in tags):
                 sys.exit(f"{name}: invalid tags")
             # Without the prefix, the plugin would mistake a row such as strftime_long_day for a variant of strftime().
             yield Row(header, "row_" + name, statements, fact, tags)
@@ -254,25 +254,6 @@ def check_shapes():
                 judge(row, AGREES if alarm in alarms else WRONG)
 
 
-def check_preconditions():
-    source = write("all", core(ROWS), *map(dividing, core(ROWS)), *(returning_fact(row, row.name + "_valid") for row in core(VALID)))
-    options = "--functions", "--preconditions", "any", "-j", "1", "--property", "division-by-zero", "--property", "memory-safety"
-    output = check(source, *options)
-    for row in core(VALID):
-        expect(row.name, f": {row.name}_valid: proved", output)
-    for row in core(ROWS):
-        expect(row.name, f": {row.name}: (violated|unknown: copying a string within one object)", output)
-
-    rows = [row for row in ROWS if "core" not in row.tags] + [CONTROL]
-    source = pathlib.Path(write("all", rows, *map(dividing, rows)))
-    # Confirming an alarm takes one sanitized build per function, so make these builds fail at once.
-    source.write_text(f"#if __has_feature(address_sanitizer)\n#error\n#else\n{source.read_text()}#endif\n")
-    output = check(source, *options, "--property", "errors")
-    for row in rows:
-        alarm = "(?!.*(support|model|contract))" if row in INVALID else ".*divi.*zero"
-        judge_output(row, "".join(re.findall(f": {row.name}: (.*)", output)), wrong="^proved", agrees="^unknown: " + alarm, open="^unknown: ")
-
-
 def check_bug_finder():
     """One violation shows that the engine allows all facts."""
     expect("valid calls", "^violated", check(all_facts(core(VALID), "return 1 / zero;"), "--property", "division-by-zero"))
@@ -322,5 +303,5 @@ def check_cbmc():
 
 
 {"library": check_library, "none": check_static_analyses, "shapes": check_shapes,
- "preconditions": check_preconditions, "explore": check_explorer, "cbmc": check_cbmc}.get(engine, check_bug_finder)()
+ "explore": check_explorer, "cbmc": check_cbmc}.get(engine, check_bug_finder)()
 sys.exit("\n".join(failures) or None)

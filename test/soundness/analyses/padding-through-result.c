@@ -1,10 +1,9 @@
 // case: Padding is read through a returned pointer.
 // property: uninitialized
-// provers: none
 // RUN: %faulty %s
 #include <stdio.h>
 struct S {
-  BUG(char c, int c);
+  char c;
   int v;
 };
 void *data(struct S *s) { return s; }

@@ -1,6 +1,5 @@
 // case: sigaction() reads the flags, but not the restorer.
 // property: uninitialized
-// provers: none
 // RUN: %faulty %s
 #include <signal.h>
 int main(void) {
@@ -8,6 +7,5 @@ int main(void) {
   action.sa_handler = SIG_IGN;
   sigemptyset(&action.sa_mask);
   sigaddset(&action.sa_mask, SIGHUP);
-  BUG(, action.sa_flags = 0);
   sigaction(SIGINT, &action, 0);
 }

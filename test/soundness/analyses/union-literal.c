@@ -1,6 +1,6 @@
 // case: A compound literal initializes part of a union.
 // property: uninitialized
-// provers: none
+// provers: shapes
 // Newer versions of Clang zero the remaining bytes, so no execution shows the fault.
 // UNSUPPORTED: since-llvm-20
 // RUN: %faulty %s

@@ -1,7 +1,7 @@
 // case: getline() does not reuse a buffer whose size is given as 0.
 // property: valid-memtrack
 // input: a
-// provers: shapes,none
+// provers: shapes
 // RUN: %faulty %s
 #include <stdio.h>
 #include <stdlib.h>

@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/execution/Samples.h"
-#include "driver/fuzzing/WorkerSchedule.h"
+#include "driver/fuzzing/Workers.h"
 #include "driver/project/Change.h"
 #include "driver/project/SourceScan.h"
 #include "driver/support/CompileCache.h"
+#include "driver/support/TimeSharing.h"
 #include "harness/api/Names.h"
+#include "shared/Wildcards.h"
 #include "gtest/gtest.h"
 
 namespace transver {
@@ -15,14 +17,14 @@ namespace {
 using Words = std::vector<std::string>;
 
 TEST(Patterns, PartsDoNotOverlap) {
-  EXPECT_TRUE(api::matches("abab", "a*b*ab"));
-  EXPECT_TRUE(api::matches("", "**"));
-  EXPECT_FALSE(api::matches("aba", "ab*ba"));
-  EXPECT_FALSE(api::matches("abab", "a*ba*ab"));
+  EXPECT_TRUE(matchesAny("abab", "a*b*ab"));
+  EXPECT_TRUE(matchesAny("", "**"));
+  EXPECT_FALSE(matchesAny("aba", "ab*ba"));
+  EXPECT_FALSE(matchesAny("abab", "a*ba*ab"));
 }
 
 TEST(Patterns, ManyStarsDoNotBacktrack) {
-  EXPECT_FALSE(api::matches(std::string(99, 'a'), std::string(99, '*') + "b*"));
+  EXPECT_FALSE(matchesAny(std::string(99, 'a'), std::string(99, '*') + "b*"));
 }
 
 TEST(CompileCache, ReadsEscapedPrerequisites) {
@@ -71,7 +73,8 @@ TEST(Samples, DecodesOnlyUuencodedFiles) {
 
 TEST(Change, AnAddedLineIsNoFileName) {
   const auto Files =
-      parseDiff("diff --git a a\n+++ a\n@@ -1 +1 @@\n+++ i;\n@@ -8,2 +7,0 @@\n")
+      parseDiff("diff --git a a\n+++ a\n@@ -1 +1 @@\n+++ i;\n@@ -8,2 +7,0 @@\n",
+                {"M\0a\0", 4})
           .Files;
   ASSERT_EQ(Files.size(), 1u);
   EXPECT_EQ(Files.at("a").at(1).First, 7u);
@@ -86,19 +89,23 @@ TEST(Change, RelocatesOnlyPaths) {
   EXPECT_EQ(Moved.ClangFlags, (Words{"-I/b", "-iquote", "/c", "-Dd/e"}));
 }
 
-TEST(WorkerSchedule, FavorsTheChangeButStarvesNobody) {
+TEST(Workers, TheChangeIsFavoredButNobodyStarves) {
   api::Harness H;
   H.addEntryPoint(api::EntryKind::FuzzTarget, "a");
   H.addEntryPoint(api::EntryKind::Program, "b");
-  WorkerSchedule Schedule(H, /*Jobs=*/1);
-  CampaignProgress Progress = {};
-  Progress.Workers[1].Executions = 1;
-  Progress.Workers[1].Proximity = CampaignChangedLine;
+  std::vector<FuzzWorker> Workers = planWorkers(H, /*Jobs=*/1);
+  ASSERT_EQ(Workers.size(), 2u);
+  CampaignWorker Reported[2] = {};
+  Reported[1].Executions = 1;
+  Reported[1].Proximity = CampaignChangedLine;
+  TimeSharing Sharing(/*Jobs=*/1);
   unsigned Turns = 0;
   for (unsigned I = 0; I < 1000; ++I) {
-    Schedule.advance(Progress, 0.1);
-    ASSERT_NE(Schedule.isRunning(0), Schedule.isRunning(1));
-    Turns += Schedule.isRunning(1);
+    for (const int Id : {0, 1})
+      Sharing.set(Id, Workers[Id].weight(Reported[Id]));
+    const int Running = Sharing.advance(0.1 * I).at(0);
+    Workers[Running].update(Reported[Running], 0.1);
+    Turns += Running;
   }
   EXPECT_GT(Turns, 800u);
   EXPECT_LT(Turns, 980u);

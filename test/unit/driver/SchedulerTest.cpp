@@ -40,7 +40,7 @@ struct ScriptedRunner : EngineRunner {
   }
 };
 
-Answer prove(const Limits &) { return Answer::proof(); }
+Answer prove(const Limits &) { return EngineProof(); }
 Answer giveUp(const Limits &) { return Answer::unknown("?"); }
 Answer mustNotRun(const Limits &) {
   ADD_FAILURE() << "the engine was started";
@@ -97,7 +97,7 @@ TEST(Scheduler, SharesAreEqualWithAnyNumberOfJobs) {
     FakeClock Time;
     TimeSharing Turns(Jobs);
     for (int Id = 0; Id < 5; ++Id)
-      Turns.set(Id, 0);
+      Turns.set(Id, 1);
     std::map<int, double> Used = simulate(Turns, Time, 10);
     for (int Id = 0; Id < 5; ++Id)
       EXPECT_NEAR(Used[Id], 2 * std::min(Jobs, 5u), 0.1) << Jobs;
@@ -107,8 +107,10 @@ TEST(Scheduler, SharesAreEqualWithAnyNumberOfJobs) {
 TEST(Scheduler, FuzzerAndVerifierBothAdvanceWithOneJob) {
   FakeClock Time;
   TimeSharing Turns(1);
-  Turns.set(0, planLaunch(Fuzzer, {Fuzzer, Verifier}).Nice);
-  Turns.set(1, planLaunch(Verifier, {Fuzzer, Verifier}).Nice);
+  Turns.set(0,
+            TimeSharing::weightOf(planLaunch(Fuzzer, {Fuzzer, Verifier}).Nice));
+  Turns.set(
+      1, TimeSharing::weightOf(planLaunch(Verifier, {Fuzzer, Verifier}).Nice));
   std::map<int, double> Used = simulate(Turns, Time, 10);
   EXPECT_NEAR(Used[0], 1, 0.1);
   EXPECT_NEAR(Used[1], 9, 0.1);
@@ -117,9 +119,9 @@ TEST(Scheduler, FuzzerAndVerifierBothAdvanceWithOneJob) {
 TEST(Scheduler, LatecomerDoesNotCatchUp) {
   FakeClock Time;
   TimeSharing Turns(1);
-  Turns.set(0, 0);
+  Turns.set(0, 1);
   simulate(Turns, Time, 10);
-  Turns.set(1, 0);
+  Turns.set(1, 1);
   EXPECT_NEAR(simulate(Turns, Time, 2)[0], 1, 0.1);
   Turns.remove(1);
   EXPECT_NEAR(simulate(Turns, Time, 2)[0], 2, 0.1);
@@ -135,7 +137,7 @@ TEST(Scheduler, InterruptedEnginesCountOnlyIfDefinite) {
     };
   };
   Runner.Scripts = {{"fuzzer", AfterStop(Answer::unknown("stopped"))},
-                    {"other", AfterStop(Answer::alarm())},
+                    {"other", AfterStop(EngineAlarm())},
                     {"verifier", prove}};
   EXPECT_EQ(Runner.schedule({Fuzzer, OtherVerifier, Verifier}, Time),
             "verifier other");

@@ -16,7 +16,7 @@ EngineResult result(const FakeEngine &E, Answer A) {
 }
 
 EngineResult nativeProof() {
-  EngineResult Result = result(OtherVerifier, Answer::proof());
+  EngineResult Result = result(OtherVerifier, EngineProof());
   Result.Producer.IsNative = true;
   return Result;
 }
@@ -24,35 +24,37 @@ EngineResult nativeProof() {
 Verdict combine(std::vector<EngineResult> Results, llvm::StringRef NoAlarm = "",
                 llvm::StringRef NoProof = "") {
   const EngineResult *Alarm = nullptr;
-  Verdict V = decide(Results, NoAlarm, NoProof, Alarm);
+  Caveats Doubts;
+  Doubts.NoAlarm = NoAlarm.str();
+  Doubts.NoProof = NoProof.str();
+  Doubts.Sound = {"sound"};
+  Verdict V = decide(Results, Doubts, Alarm);
   EXPECT_EQ(Alarm != nullptr, V.S == IsFalse);
   return V;
 }
 
 /// Checks every combination of two answers and the two caveats.
 TEST(Decide, MatchesTheTruthTable) {
-  const Answer Answers[] = {Answer::proof(), Answer::alarm(),
-                            Answer::unknown("?"), Answer::failed("!")};
+  const Answer Answers[] = {EngineProof(), EngineAlarm(), Answer::unknown("?"),
+                            Answer::failed("!")};
   for (const Answer &A : Answers)
     for (const Answer &B : Answers)
       for (llvm::StringRef NoAlarm : {"", "imprecise"})
         for (llvm::StringRef NoProof : {"", "unsound"}) {
-          const auto Count = [&](Answer::Kind K) {
-            return (A.K == K) + (B.K == K);
-          };
-          const bool Proved = Count(Answer::Kind::True) && NoProof.empty();
-          const bool Refuted = Count(Answer::Kind::False) && NoAlarm.empty();
+
+          const bool Proved = (A.proof() || B.proof()) && NoProof.empty();
+          const bool Refuted = (A.alarm() || B.alarm()) && NoAlarm.empty();
           Status Expected = IsUnknown;
           if (Proved != Refuted)
             Expected = Proved ? IsTrue : IsFalse;
-          else if (Count(Answer::Kind::Failed) == 2)
+          else if (A.hasFailed() && B.hasFailed())
             Expected = IsError;
           EXPECT_EQ(combine({result(Verifier, A), result(OtherVerifier, B)},
                             NoAlarm, NoProof)
                         .S,
                     Expected)
-              << int(A.K) << ' ' << int(B.K) << ' ' << NoAlarm.str() << ' '
-              << NoProof.str();
+              << &A - Answers << ' ' << &B - Answers << ' ' << NoAlarm.str()
+              << ' ' << NoProof.str();
         }
 }
 
@@ -60,14 +62,14 @@ TEST(Decide, NoResultIsUnknown) { EXPECT_EQ(combine({}).S, IsUnknown); }
 
 TEST(Decide, FirstAlarmDecides) {
   const Verdict V = combine({result(Verifier, Answer::unknown("?")),
-                             result(Fuzzer, Answer::alarm()),
-                             result(OtherVerifier, Answer::alarm())});
+                             result(Fuzzer, EngineAlarm()),
+                             result(OtherVerifier, EngineAlarm())});
   EXPECT_EQ(V.Engine, "fuzzer");
   EXPECT_EQ(V.DecidedBy, &Fuzzer);
 }
 
 TEST(Decide, CaveatOfAnEngineOverridesTheCommonOne) {
-  EngineResult Result = result(Verifier, Answer::proof());
+  EngineResult Result = result(Verifier, EngineProof());
   Result.NoProof = "unsound";
   EXPECT_EQ(combine({Result}).S, IsUnknown);
   Result.NoProof = "";
@@ -75,10 +77,10 @@ TEST(Decide, CaveatOfAnEngineOverridesTheCommonOne) {
 }
 
 TEST(Decide, SoundProofIsPreferredToAnEarlierUnsoundOne) {
-  EngineResult Sound = result(OtherVerifier, Answer::proof());
+  EngineResult Sound = result(OtherVerifier, EngineProof());
   Sound.Producer.IsForProof = true;
   const Verdict V =
-      combine({result(Verifier, Answer::proof()), Sound}, "", "unsound");
+      combine({result(Verifier, EngineProof()), Sound}, "", "unsound");
   EXPECT_EQ(V.S, IsTrue);
   EXPECT_EQ(V.Engine, "other");
 }
@@ -86,14 +88,14 @@ TEST(Decide, SoundProofIsPreferredToAnEarlierUnsoundOne) {
 TEST(Decide, NativeChecksDoNotProveAlone) {
   EXPECT_EQ(combine({nativeProof()}).S, IsUnknown);
   EXPECT_EQ(
-      combine({nativeProof(), result(Verifier, Answer::proof())}, "", "unsound")
+      combine({nativeProof(), result(Verifier, EngineProof())}, "", "unsound")
           .S,
       IsTrue);
 }
 
 TEST(Decide, EvenAnUncertainAlarmBlocksANativeProof) {
-  EXPECT_EQ(combine({nativeProof(), result(Verifier, Answer::proof()),
-                     result(Fuzzer, Answer::alarm())},
+  EXPECT_EQ(combine({nativeProof(), result(Verifier, EngineProof()),
+                     result(Fuzzer, EngineAlarm())},
                     "imprecise", "unsound")
                 .S,
             IsUnknown);
@@ -111,8 +113,20 @@ TEST(Decide, KeepsPartialProofs) {
   Partial.Proved = {"p"};
   const Verdict V = combine({result(Analyzer, Partial)});
   EXPECT_EQ(V.S, IsUnknown);
-  EXPECT_EQ(V.Proved, Partial.Proved);
-  EXPECT_EQ(V.ProvedBy, &Analyzer);
+  EXPECT_EQ(V.Proofs, (decltype(V.Proofs){{"p", &Analyzer}}));
+}
+
+TEST(Decide, CaveatOfOnePropertySparesTheOthers) {
+  const Verdict V = combine({result(Verifier, EngineProof())}, "", "unsound");
+  EXPECT_EQ(V.S, IsUnknown);
+  EXPECT_EQ(V.Proofs, (decltype(V.Proofs){{"sound", &Verifier}}));
+}
+
+TEST(Decide, ContradictionLeavesNoPropertyProved) {
+  Answer All = EngineProof();
+  All.Proved = {"p", "q"};
+  EXPECT_FALSE(combine({result(Analyzer, All), result(Fuzzer, EngineAlarm())})
+                   .provesAnything());
 }
 
 } // namespace

@@ -53,7 +53,7 @@ std::string findCBMC() {
 /// the last trace line `transver_bytes={ 1, 2 } (...)` before `INPUT memory:
 /// SIZE`. For a large block, CBMC prints only the relevant bytes: `{ [3ul]=7
 /// }`.
-void addBytes(StringRef Values, uint64_t Size, Answer &A) {
+void addBytes(StringRef Values, uint64_t Size, EngineAlarm &A) {
   constexpr uint64_t MaxSingle = 4096;
   Values = Values.split('{').second.split('}').first;
   std::vector<std::string> Bytes(std::min(Size, MaxSingle), "0");
@@ -130,7 +130,7 @@ StringRef violated(const Task &T, StringRef Log) {
 /// Reads the `INPUT TYPE: VALUE (BITS)` lines from the trace of the assertion
 /// \p Violated, skipping other traces. Returns false if the trace depends on
 /// input bytes that it does not list.
-bool readTrace(StringRef Log, StringRef Violated, Answer &A) {
+bool readTrace(StringRef Log, StringRef Violated, EngineAlarm &A) {
   bool IsOurs = false, IsWhole = true;
   // In the trace, each state consists of a line with its location, followed by
   // assignments.
@@ -361,14 +361,14 @@ Answer proveWithoutOverflow(std::vector<std::string> Command, Session &S) {
   *llvm::find(Command, S.T.Program) = S.file("overflows.c");
   Command.push_back("--signed-overflow-check");
   ProcessStatus E = S.run(Command);
-  if (readCBMCVerdict(E, S.log()) == CBMCVerdict::None)
+  if (readCBMCVerdict(E, S.log()) == ToolVerdict::None)
     return S.ended("cbmc", E);
   for (const Failure &F : failures(S.log()))
     if (F.Name.contains(".overflow."))
       return Answer::unknown("all executions terminate, but some have a "
                              "signed overflow, which is undefined: " +
                              F.Text.str());
-  return Answer::proof();
+  return EngineProof();
 }
 
 Answer runCBMC(StringRef Program, Session &S) {
@@ -397,11 +397,12 @@ Answer runCBMC(StringRef Program, Session &S) {
     Options.push_back("--trace");
     ProcessStatus E = S.run(With(Options));
     StringRef Log = S.log();
-    if (E.Termination != ProcessStatus::How::Exited)
+    const ToolVerdict Verdict = readCBMCVerdict(E, Log);
+    if (Verdict == ToolVerdict::None)
       return ExceededLimit.empty() ? S.ended("cbmc", E)
                                    : Answer::unknown(ExceededLimit);
     if (StringRef Violated = violated(T, Log); !Violated.empty()) {
-      Answer A = Answer::alarm();
+      EngineAlarm A;
       // Prepare a second run without slicing, whose trace lists all inputs.
       std::vector<std::string> Whole = With(Options);
       Whole.erase(llvm::find(Whole, Slices));
@@ -411,10 +412,10 @@ Answer runCBMC(StringRef Program, Session &S) {
         *llvm::find(Whole, "--malloc-may-fail") = "--no-malloc-may-fail";
         Whole.erase(llvm::find(Whole, "--malloc-fail-null"));
       }
-      const auto Again = [Whole, T](Session &S, Answer &A) {
+      const auto Again = [Whole, T](Session &S, EngineAlarm &A) {
         const ProcessStatus E = S.run(Whole);
         const StringRef Log = S.log();
-        A = Answer::alarm();
+        A = {};
         if (E.Termination == ProcessStatus::How::Exited)
           (void)readTrace(Log, violated(T, Log), A);
         return E;
@@ -427,9 +428,9 @@ Answer runCBMC(StringRef Program, Session &S) {
         Log = S.log();
       }
       if (!findBodilessCallee(Log).empty())
-        A.Reason = "a function without a body was assumed to return any value";
+        A.Doubt = "a function without a body was assumed to return any value";
       else if (!T.Prepared.OwnChecks.empty())
-        A.Reason = "the engine's built-in checks only approximate the property";
+        A.Doubt = "the engine's built-in checks only approximate the property";
       return A;
     }
     StringRef Missing = findBodilessCallee(Log);
@@ -444,10 +445,7 @@ Answer runCBMC(StringRef Program, Session &S) {
       ExceededLimit = Reason;
       continue;
     }
-    const CBMCVerdict Verdict = readCBMCVerdict(E, Log);
-    if (Verdict == CBMCVerdict::None)
-      return S.ended("cbmc", E);
-    if (Verdict == CBMCVerdict::Successful || hasOnlyValidityFailures(Log) ||
+    if (Verdict == ToolVerdict::Successful || hasOnlyValidityFailures(Log) ||
         (!T.Prepared.OwnChecks.empty() && failures(Log).empty()))
       return T.Facts.HasAssembly
                  ? Answer::unknown("cbmc does not support inline assembly")
@@ -456,10 +454,10 @@ Answer runCBMC(StringRef Program, Session &S) {
                        "cbmc does not support the cleanup attribute")
              : T.Property.OverflowMayDiverge
                  ? proveWithoutOverflow(With(Loops.options()), S)
-                 : Answer::proof();
+                 : Answer(EngineProof());
     if (T.Options.IsFollowed && !T.Facts.HasCleanups &&
         !T.Property.OverflowMayDiverge &&
-        unlessSkipped(Answer::proof(), cbmcEngine(), S).K == Answer::Kind::True)
+        unlessSkipped(EngineProof(), cbmcEngine(), S).proof())
       Loops.note(Log, S.Done);
   } while (Loops.increaseBounds(S.log()));
   if (!ExceededLimit.empty())
@@ -531,14 +529,10 @@ private:
 
 } // namespace
 
-CBMCVerdict readCBMCVerdict(const ProcessStatus &E, StringRef Log) {
-  const auto Says = [&](StringRef Line) {
-    return is_contained(split(Log, '\n'), Line);
-  };
-  if (E.exitedWith(0) && Says("VERIFICATION SUCCESSFUL"))
-    return CBMCVerdict::Successful;
-  return E.exitedWith(10) && Says("VERIFICATION FAILED") ? CBMCVerdict::Failed
-                                                         : CBMCVerdict::None;
+ToolVerdict readCBMCVerdict(const ProcessStatus &E, StringRef Log) {
+  return readVerdict(E, Log, "^VERIFICATION SUCCESSFUL$",
+                     "^VERIFICATION FAILED$",
+                     /*FailureStatus=*/10);
 }
 
 std::vector<std::string> allocationFlags(const Task &T) {

@@ -9,20 +9,13 @@
 #define TRANSVER_DRIVER_ADAPTERS_CBMC_H
 
 #include "driver/adapters/Engine.h"
+#include "driver/adapters/EngineError.h"
 
 namespace transver {
 
 const Engine &cbmcEngine();
 
-/// How a run of CBMC has ended.
-enum class CBMCVerdict {
-  None, ///< It did not finish, so its log may lack failed checks.
-  Successful,
-  Failed
-};
-
-/// Returns the verdict on which the exit status \p E and the \p Log agree.
-CBMCVerdict readCBMCVerdict(const ProcessStatus &E, llvm::StringRef Log);
+ToolVerdict readCBMCVerdict(const ProcessStatus &E, llvm::StringRef Log);
 
 /// Appends to \p Options the plugin options that are needed whenever an
 /// instrumented program is generated for CBMC.

@@ -56,7 +56,7 @@ std::string findUnsoundWarning(StringRef Log) {
 
 /// Reads the inputs of an alarm from CPAchecker's test harness, which lists the
 /// return values of each input function in order.
-void readHarness(StringRef Text, Answer &A) {
+void readHarness(StringRef Text, EngineAlarm &A) {
   Regex Head("^[^;]*__VERIFIER_nondet_([A-Za-z_0-9]+) ?\\(.*\\{$"),
       Value("retval = (\\([^0-9)]*\\))?\\(?([^;()]+)\\)?;");
   StringRef Function;
@@ -138,17 +138,17 @@ Answer runAnalysis(const Twine &How, StringRef Program, Session &S,
   Answer A = readAnswer("cpachecker", S, E, "^Verification result: TRUE",
                         "^Verification result: FALSE");
   std::string Caveat = findUnsoundWarning(S.log());
-  if (A.K == Answer::Kind::True && !Caveat.empty())
+  if (A.proof() && !Caveat.empty())
     return Answer::unknown("the engine reports true, but " + Caveat);
-  if (A.K == Answer::Kind::True) {
-    A.Witness = S.file("out") + "/witness-2.0.yml";
-    A.Program = File.str();
+  if (EngineProof *Proof = A.proof()) {
+    Proof->Witness = S.file("out") + "/witness-2.0.yml";
+    Proof->Program = File.str();
   }
-  if (A.K == Answer::Kind::False) {
-    A.Reason = std::move(Caveat);
+  if (EngineAlarm *Alarm = A.alarm()) {
+    Alarm->Doubt = std::move(Caveat);
     if (auto Harness =
             MemoryBuffer::getFile(counterexample(S.file("out"), ".harness.c")))
-      readHarness((*Harness)->getBuffer(), A);
+      readHarness((*Harness)->getBuffer(), *Alarm);
   }
   return A;
 }
@@ -157,16 +157,15 @@ Answer runAnalysis(const Twine &How, StringRef Program, Session &S,
 /// its parallel analyses aborts all of them; in that case the predicate
 /// analysis is rerun alone for the remaining time.
 Answer analyzeFile(StringRef Program, Session &S, StringRef File) {
-  const Answer First = runAnalysis("--default --timelimit {seconds}s" +
-                                       plainValuesOnly(variablesOf(File, S)),
-                                   Program, S, File);
-  if (First.K != Answer::Kind::Failed ||
-      !StringRef(S.log()).contains("Exception in thread"))
+  Answer First = runAnalysis("--default --timelimit {seconds}s" +
+                                 plainValuesOnly(variablesOf(File, S)),
+                             Program, S, File);
+  if (!First.hasFailed() || !StringRef(S.log()).contains("Exception in thread"))
     return First;
   Answer Second = runAnalysis("--predicateAnalysis --timelimit {seconds}s",
                               Program, S, File);
-  if (Second.K == Answer::Kind::Unknown)
-    Second.Reason += " (retried after " + First.Reason + ")";
+  if (Second.open() && !Second.hasFailed())
+    Second.open()->Reason += " (retried after " + First.reason() + ")";
   return Second;
 }
 
@@ -205,24 +204,24 @@ Answer runForCondition(StringRef Config, StringRef Program, Session &S) {
           "--option report.export=false" +
           plainValuesOnly(Variables),
       Program, S, S.T.Program);
-  if (A.K == Answer::Kind::False) {
-    if (A.Reason.empty())
-      A.Reason = "its value analysis does not model memory";
+  if (A.alarm()) {
+    A.alarm()->doubt("its value analysis does not model memory");
     return A;
   }
   const std::string File = S.file("out") + "/AssumptionAutomaton.txt";
   const auto Buffer = MemoryBuffer::getFile(File);
   const StringRef Text = Buffer ? (*Buffer)->getBuffer().rtrim() : "";
-  if (Text.take_back(13) != "END AUTOMATON")
-    return A.K == Answer::Kind::True
-               ? Answer::unknown(
-                     "the engine reports true, but wrote no condition")
-               : A;
+  if (Text.take_back(13) != "END AUTOMATON" ||
+      !StringRef(S.log()).contains("Verification result: ") ||
+      !S.Last.exitedWith(0))
+    return A.proof() ? Answer::unknown(
+                           "the engine reports true, but wrote no condition")
+                     : A;
   if (const std::string Caveat = findUnsoundWarning(S.log()); !Caveat.empty())
     return Answer::unknown("the engine's condition is ignored because " +
                            Caveat);
   if (Text.contains("\nINITIAL STATE __TRUE;"))
-    return A.K == Answer::Kind::True ? A : Answer::proof();
+    return A.proof() ? A : Answer(EngineProof());
   S.Done.Condition = File;
   return Answer::unknown("only some executions were verified");
 }
@@ -236,12 +235,12 @@ Answer runCPAchecker(StringRef Program, Session &S) {
   Answer A;
   for (const std::string &Part : S.T.Prepared.Parts) {
     A = analyzeFile(Program, S, Part);
-    if (A.K != Answer::Kind::True)
+    if (!A.proof())
       return A;
   }
   // Each part of the property has its own witness, but none covers the whole
   // property.
-  A.Witness.clear();
+  A.proof()->Witness.clear();
   return A;
 }
 

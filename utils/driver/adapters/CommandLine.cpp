@@ -7,7 +7,6 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/Regex.h"
 
 using namespace llvm;
 
@@ -72,15 +71,10 @@ std::vector<std::string> commandOf(StringRef Line, Session &S,
 
 Answer readAnswer(StringRef Engine, const Session &S, const ProcessStatus &E,
                   StringRef True, StringRef False) {
-  Regex IsTrue(True, Regex::IgnoreCase), IsFalse(False, Regex::IgnoreCase);
-  auto Lines = splitNonEmpty(S.log(), '\n');
-  for (StringRef Line : llvm::reverse(Lines)) {
-    if (IsFalse.match(Line))
-      return Answer::alarm();
-    if (IsTrue.match(Line))
-      return E.exitedWith(0) ? Answer::proof() : S.ended(Engine, E);
-  }
-  return diagnoseFailure(Engine, E, S.log());
+  const ToolVerdict Verdict = readVerdict(E, S.log(), True, False);
+  return Verdict == ToolVerdict::Successful ? Answer(EngineProof())
+         : Verdict == ToolVerdict::Failed   ? Answer(EngineAlarm())
+                                            : S.ended(Engine, E);
 }
 
 CommandLineEngine::CommandLineEngine(const CommandLineTool &Tool)
@@ -140,6 +134,8 @@ public:
     // The user is responsible for configuring the tool to fit the program.
     Caps.DataModels = DataModelSupport::Any;
     Caps.HandlesImplicitCalls = true;
+    // The command may be CBMC, also behind a script.
+    Caps.Components = UsesCBMC;
   }
 
   Answer run(StringRef Line, Session &S) const override {
@@ -152,20 +148,21 @@ public:
       return Answer::failed("cannot find the executable '" + Command[0] + "'");
     Command[0] = Program;
     ProcessStatus E = S.run(Command);
-    Answer A = readAnswer(
-        "the engine", S, E,
-        "^(RESULT: |Verification result: |VERIFICATION )?(TRUE|SUCCESSFUL)",
-        "^(RESULT: |Verification result: |VERIFICATION )?(FALSE|FAILED)");
-    if (A.K == Answer::Kind::True) {
+    Answer A = readAnswer("the engine", S, E,
+                          "^(RESULT: |Verification result: |VERIFICATION "
+                          ")?(TRUE|SUCCESSFUL)([^a-z]|$)",
+                          "^(RESULT: |Verification result: |VERIFICATION "
+                          ")?(FALSE|FAILED)([^a-z]|$)");
+    if (A.proof()) {
       if (ignoresDeepExecutions(Command))
         return Answer::unknown(
             "the engine finds no violation within its bound; a proof needs "
             "--unwinding-assertions, and no --depth");
-      A.Notes.push_back(
+      A.proof()->Notes.push_back(
           "assuming that the engine's answer covers all executions");
     }
     const StringRef Other = unrelatedFailure(S.log());
-    if (A.K != Answer::Kind::False || Other.empty())
+    if (!A.alarm() || Other.empty())
       return A;
     return Answer::unknown("the engine does not reach reach_error(), but "
                            "fails another check: " +

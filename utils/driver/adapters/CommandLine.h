@@ -25,10 +25,7 @@ namespace transver {
 std::vector<std::string> commandOf(llvm::StringRef Line, Session &S,
                                    Answer &Failure);
 
-/// Returns the verdict of the engine that ran in \p S: a proof or an alarm,
-/// according to the last log line that matches the regular expression \p True
-/// or \p False. A proof also needs the exit status 0. Without a verdict,
-/// diagnoses the failure from the process status \p E.
+/// Returns readVerdict() for the engine that ran in \p S, or the cause of its failure.
 Answer readAnswer(llvm::StringRef Engine, const Session &S,
                   const ProcessStatus &E, llvm::StringRef True,
                   llvm::StringRef False);

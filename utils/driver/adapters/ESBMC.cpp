@@ -23,7 +23,7 @@ const StringRef InputPrefix = "__transver_input_";
 
 /// Reads the inputs from a trace. Each state is a line `State N file F line L
 /// column C function NAME thread T` followed by `VARIABLE = VALUE (BITS)`.
-void readTrace(StringRef Log, Answer &A) {
+void readTrace(StringRef Log, EngineAlarm &A) {
   bool IsInput = false;
   A.HasInputs = Log.contains("[Counterexample]");
   for (StringRef Line : splitNonEmpty(Log, '\n')) {
@@ -83,13 +83,14 @@ Answer runESBMC(StringRef Program, Session &S) {
   Answer A = readAnswer("esbmc", S, E, "^VERIFICATION SUCCESSFUL",
                         "^VERIFICATION FAILED");
   if (const unsigned Steps = verifiedSteps(S.log());
-      Steps > 1 && A.K == Answer::Kind::Unknown && !S.T.Facts.CallsMain)
+      Steps > 1 && A.open() && !A.hasFailed() && !S.T.Facts.CallsMain)
     S.Done.setBounds({Finding()}, Steps);
-  if (A.K == Answer::Kind::False)
-    readTrace(S.log(), A);
-  if (A.K == Answer::Kind::False && !S.T.Prepared.OwnChecks.empty())
-    A.Reason = "the engine's built-in checks only approximate the property";
-  if (A.K == Answer::Kind::True && S.T.Facts.CallsMain)
+  if (A.alarm())
+    readTrace(S.log(), *A.alarm());
+  if (A.alarm() && !S.T.Prepared.OwnChecks.empty())
+    A.alarm()->Doubt =
+        "the engine's built-in checks only approximate the property";
+  if (A.proof() && S.T.Facts.CallsMain)
     return Answer::unknown("the engine reports true, but it does not support "
                            "recursive calls of main");
   return A;

@@ -60,6 +60,25 @@ std::string quoted(StringRef Line) {
 
 } // namespace
 
+ToolVerdict readVerdict(const ProcessStatus &E, StringRef Log, StringRef True,
+                        StringRef False, int FailureStatus) {
+  const Regex IsTrue(True, Regex::IgnoreCase),
+      IsFalse(False, Regex::IgnoreCase);
+  // A shell reports a signal as a status above 128.
+  const bool MayFail = FailureStatus >= 0
+                           ? E.exitedWith(FailureStatus)
+                           : E.Termination == ProcessStatus::How::Exited &&
+                                 (E.Status < 128 || E.Status == 255);
+  const auto Lines = splitNonEmpty(Log, '\n');
+  for (const StringRef Line : reverse(Lines)) {
+    if (IsFalse.match(Line))
+      return MayFail ? ToolVerdict::Failed : ToolVerdict::None;
+    if (IsTrue.match(Line))
+      return E.exitedWith(0) ? ToolVerdict::Successful : ToolVerdict::None;
+  }
+  return ToolVerdict::None;
+}
+
 std::string firstError(StringRef Log) {
   Regex Error("(^|[^a-z_])(error|exception|fatal|fail(ed|ure)|cannot|unable)"
               "([^a-z_]|$)",

@@ -26,6 +26,16 @@ std::string cannotBeLinked(llvm::StringRef Log);
 Answer diagnoseFailure(llvm::StringRef Engine, const ProcessStatus &E,
                        llvm::StringRef Log);
 
+/// What a verifier says. A run that has failed says nothing.
+enum class ToolVerdict { None, Successful, Failed };
+
+/// Reads the last line of \p Log that matches the regular expression \p True or \p False.
+/// Success also needs the exit status 0. A failure needs \p FailureStatus or, if
+/// that is negative, an ordinary exit.
+ToolVerdict readVerdict(const ProcessStatus &E, llvm::StringRef Log,
+                        llvm::StringRef True, llvm::StringRef False,
+                        int FailureStatus = -1);
+
 } // namespace transver
 
 #endif

@@ -18,8 +18,8 @@
 #include "driver/execution/Sanitizers.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
-#include "harness/api/Names.h"
 #include "shared/LibraryTable.h"
+#include "shared/Wildcards.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -67,9 +67,9 @@ std::string findUnportableExternal(const std::string &Object) {
   for (StringRef Name : *Used) {
     Name.consume_front("transver_");
     // Types such as jmp_buf and pthread_mutex_t differ in size.
-    if (api::matches(Name, "pthread_* *jmp*") ||
+    if (matchesAny(Name, "pthread_* *jmp*") ||
         (!isDeterministic(Name, /*HasInput=*/false) &&
-         !api::matches(
+         !matchesAny(
              Name,
              "_ctype_ __model_* __start_* __stop_* __*di3 "
              "__executable_start __stack_chk_* _end _etext __data_start")))
@@ -108,7 +108,7 @@ namespace {
 
 /// Reads the inputs of a failing execution: the `TYPE VALUE` lines between the
 /// last `answers:` and the verdict. The program's own output may precede them.
-void readInputs(StringRef Log, Answer &A) {
+void readInputs(StringRef Log, EngineAlarm &A) {
   size_t At = Log.rfind("answers:");
   if (At == StringRef::npos)
     return;
@@ -204,8 +204,8 @@ bool buildWithMemorySanitizer(Session &S) {
     // The instrumentation calls memset() on the shadow.
     return Name == "memset" || Name == "_GLOBAL_OFFSET_TABLE_" ||
            Name == "__VERIFIER_assume" || Name == "__VERIFIER_nondet_bool" ||
-           api::matches(Name, "__msan_* reach_error exit abort __assert_fail "
-                              "__stack_chk_* __*di3");
+           matchesAny(Name, "__msan_* reach_error exit abort __assert_fail "
+                            "__stack_chk_* __*di3");
   });
 }
 
@@ -271,10 +271,10 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
     if (S.T.Property.FaultIsError &&
         any_of(parseSanitizerLog(S.log()),
                [](const SanitizerReport &R) { return R.Fault == "SEGV"; })) {
-      Answer A = Answer::alarm();
+      EngineAlarm A;
       // Replay the crash without inputs; it rarely depends on them.
       A.HasInputs = true;
-      A.Reason = "an execution crashes";
+      A.Doubt = "an execution crashes";
       return A;
     }
     if (mayHaveReported(S.log(), SanitizerReport::Memory))
@@ -292,7 +292,7 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
   if (!Reason.empty())
     return Answer::unknown(
         "no violation found, but other executions may exist: " + Reason);
-  Answer A = Answer::proof();
+  EngineProof A;
   A.IsUnconditional = WasThere;
   return A;
 }
@@ -358,7 +358,7 @@ Answer runExplore(StringRef, Session &S) {
       return diagnoseFailure("the program", E, "");
     StringRef Verdict = verdictOf(S);
     if (Verdict.consume_front("VERDICT false")) {
-      Answer A = Answer::alarm();
+      EngineAlarm A;
       A.RanNatively = true;
       readInputs(S.log(), A);
       return A;

@@ -206,19 +206,18 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
   return S.link(Link, Failure);
 }
 
-/// Reads into \p A the failing execution that the fuzzing harness has recorded.
-/// Returns false if it has recorded none.
-bool readFound(Session &S, Answer &A) {
+/// Returns the failing execution that the fuzzing harness has recorded, if any.
+std::optional<EngineAlarm> readFound(Session &S) {
   std::string Path = S.written("found");
   auto Buffer = MemoryBuffer::getFile(Path);
   if (!Buffer)
-    return false;
+    return std::nullopt;
   (void)sys::fs::remove(Path);
-  A = Answer::alarm();
+  EngineAlarm A;
   A.HasInputs = A.RanNatively = true;
   for (StringRef Line : splitNonEmpty((*Buffer)->getBuffer(), '\n')) {
     if (Line == "crash")
-      A.Reason = "an execution crashes";
+      A.Doubt = "an execution crashes";
     else if (Line == "undefined")
       A.IsUndefined = true;
     else if (Line == "endless")
@@ -229,9 +228,9 @@ bool readFound(Session &S, Answer &A) {
       A.Inputs.push_back(readInput(Line));
   }
   if (A.IsUndefined)
-    A.Reason = "a sanitizer reports undefined behavior";
+    A.Doubt = "a sanitizer reports undefined behavior";
   A.EnvironmentInputs = readProgramInputs(S.written("given"));
-  return true;
+  return A;
 }
 
 /// Returns true if \p T was prepared for fuzzSchedules().
@@ -313,8 +312,10 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
   keepProgramCorpus(S, S.Done.Corpora.front());
   if (Round)
     copyCorpus(S.Done.Corpora.front(), Round->Corpus, MaxProgramInputBytes);
-  if (readFound(S, A))
+  if (std::optional<EngineAlarm> Found = readFound(S)) {
+    A = std::move(*Found);
     return true;
+  }
   if (E.Termination == ProcessStatus::How::Exited && E.Status) {
     A = S.ended("libFuzzer", E);
     return false;
@@ -337,11 +338,12 @@ Answer runLibFuzzer(StringRef, Session &S) {
     fuzzWith(S, FuzzSanitizer::None, 1, A);
     return A;
   }
-  A.HasTimeouts = sys::fs::exists(Slow) || A.Site == "stack";
-  if (A.K == Answer::Kind::False || !A.HasTimeouts || S.T.Options.Round)
+  A.HasTimeouts =
+      sys::fs::exists(Slow) || (A.alarm() && A.alarm()->Site == "stack");
+  if (A.alarm() || !A.HasTimeouts || S.T.Options.Round)
     return A;
   // An execution may be endless, but this build has no hang detector.
-  if (fuzzWith(S, FuzzSanitizer::None, 0.5, A) && A.K != Answer::Kind::False)
+  if (fuzzWith(S, FuzzSanitizer::None, 0.5, A) && !A.alarm())
     fuzzWith(S, Sanitizer, 1, A);
   return A;
 }
@@ -367,8 +369,8 @@ Answer runAFL(StringRef Program, Session &S) {
        "TRANSVER_GIVEN=" + S.written("given"), "AFL_NO_UI=1",
        "AFL_SKIP_CPUFREQ=1", "AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1",
        "AFL_NO_AFFINITY=1", "AFL_BENCH_UNTIL_CRASH=1", "AFL_QUIET=1"});
-  if (readFound(S, A))
-    return A;
+  if (std::optional<EngineAlarm> Found = readFound(S))
+    return std::move(*Found);
   if (E.Termination == ProcessStatus::How::Exited && E.Status)
     return S.ended("afl-fuzz", E);
   return Answer::unknown("no violation found by fuzzing");
@@ -390,10 +392,9 @@ Answer fuzzSchedules(StringRef Executable, Session &S) {
     return runLibFuzzer(Executable, S);
   Session Own(T, S, S.left());
   Answer A = runLibFuzzer(Executable, Own);
-  if (A.K == Answer::Kind::False) {
-    A.Instead = Sequential;
-    if (A.Reason.empty())
-      A.Reason = "the thread schedule must be confirmed by replay";
+  if (A.alarm()) {
+    A.alarm()->Instead = Sequential;
+    A.alarm()->doubt("the thread schedule must be confirmed by replay");
   }
   return A;
 }

@@ -56,7 +56,7 @@ public:
     if (!E.exitedWith(0))
       return S.ended("the compiler", E);
     if (coversAllPaths(Condition))
-      return Answer::proof();
+      return EngineProof();
     S.Done.Condition = Condition;
     return A;
   }

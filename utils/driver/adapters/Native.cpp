@@ -133,4 +133,16 @@ const char *optimizationFlag(const Task &T) {
   return Bytes > MaxBytes ? "-O0" : "-O1";
 }
 
+std::vector<std::string> singleProcessFlags() {
+  return {"-Dfork=transver_fork", "-Dvfork=transver_fork",
+          "-Dkill=transver_kill", "-Dkillpg=transver_killpg",
+          // findReachableExternals() needs each function and variable in a
+          // section of its own.
+          "-ffunction-sections", "-fdata-sections"};
+}
+
+std::vector<std::string> noReuseFlags() {
+  return {"-Dfree=transver_free", "-Drealloc=transver_realloc"};
+}
+
 } // namespace transver

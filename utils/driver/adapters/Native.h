@@ -17,6 +17,7 @@
 #define TRANSVER_DRIVER_ADAPTERS_NATIVE_H
 
 #include "driver/adapters/Engine.h"
+#include "driver/adapters/Session.h"
 #include <string>
 #include <vector>
 
@@ -53,6 +54,34 @@ const char *optimizationFlag(const Task &T);
 /// runtime of a sanitizer in half the time.
 std::vector<std::string> fastLinkerFlags(const Task &T,
                                          llvm::ArrayRef<std::string> Command);
+
+/// Returns the compiler flags that confine a program in a harness to one
+/// process (runtime/common/single-process.h).
+std::vector<std::string> singleProcessFlags();
+/// Returns the flags that prevent the reuse of freed memory
+/// (runtime/common/no-reuse.h).
+std::vector<std::string> noReuseFlags();
+
+/// Returns why two executions of the program, compiled to the file \p Object,
+/// may differ although they get the same nondeterministic values, or an empty
+/// string if no reason is found. \p HasInput means that both executions also
+/// get the same external input, such as arguments and files.
+std::string findNondeterminism(const Task &T, const std::string &Object,
+                               bool HasInput = false);
+
+/// Returns a function or variable that the object file \p Object uses and that
+/// may differ between C libraries, or an empty string.
+std::string findUnportableExternal(const std::string &Object);
+
+/// Returns the flags for compiling a program that will be linked with the
+/// fuzzing harness, runtime/fuzz/program/fuzz.c.
+std::vector<std::string> fuzzedProgramFlags();
+/// Compiles the fuzzing harness, runtime/fuzz/program/fuzz.c, to the session
+/// file harness.o. The program must already be compiled to program.o, because
+/// the harness's configuration depends on it. On error, sets \p Failure and
+/// returns false.
+bool compileHarness(Session &S, llvm::StringRef Compiler,
+                    llvm::ArrayRef<std::string> More, Answer &Failure);
 
 } // namespace transver
 

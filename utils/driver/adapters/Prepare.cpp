@@ -134,7 +134,7 @@ Error Engine::writeInProfile(const Preparation &In, Task &T,
   T.Prepared.NoProof = proofCaveat(Caps, T, soundnessClaim(Report));
   const Claim Alarm = alarmClaim(Report);
   if (!T.Prepared.FailsAtBounds && P.Alarms.Refusal.empty() &&
-      P.Granted.empty() &&
+      P.AlarmAssumption.empty() &&
       !(Alarm.IfUnboundedMemory && !T.Options.MallocMayFail))
     T.Prepared.NoAlarm = Alarm.Refusal;
   return Error::success();

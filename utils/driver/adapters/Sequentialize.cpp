@@ -55,29 +55,27 @@ Answer runSequentialize(StringRef Program, Session &S) {
   // A property that is checked at program exit is proved only if no execution
   // blocks forever. Check for blocking in a separate query, because its alarms
   // are not violations of the property and would hide real ones.
-  if (A.K == Answer::Kind::True && !Soundness.Refusal.empty() &&
-      S.T.Property.MustTerminate) {
+  if (A.proof() && !Soundness.Refusal.empty() && S.T.Property.MustTerminate) {
     std::vector<std::string> PluginArgs = sequentializeOptions();
     PluginArgs.push_back("waits=error");
     A = checkSequentialized(Program, S, PluginArgs, Soundness);
-    if (A.K == Answer::Kind::False)
+    if (A.alarm())
       return Answer::unknown(
           "finds no violation, but that is not a proof: threads may deadlock, "
           "or still be running at exit");
     if (Soundness.IfRunsEnd)
       Soundness = {};
   }
-  if (A.K == Answer::Kind::True && !Soundness.Refusal.empty())
+  if (A.proof() && !Soundness.Refusal.empty())
     return Answer::unknown("finds no violation, but that is not a proof: " +
                            Soundness.Refusal);
-  if (A.K == Answer::Kind::True) {
-    A.IsUnconditional = true;
-    A.Notes.push_back(
+  if (A.proof()) {
+    A.proof()->IsUnconditional = true;
+    A.proof()->Notes.push_back(
         "for all thread interleavings under sequential consistency");
-  } else if (A.K == Answer::Kind::False) {
-    A.Instead = sequentializeOptions();
-    if (A.Reason.empty())
-      A.Reason = "the thread schedule must be confirmed by replay";
+  } else if (A.alarm()) {
+    A.alarm()->Instead = sequentializeOptions();
+    A.alarm()->doubt("the thread schedule must be confirmed by replay");
   }
   return A;
 }

@@ -37,7 +37,7 @@ bool isCheck(StringRef Word) {
 /// Runs the analysis and returns its results. If it does not finish, sets \p
 /// Failure and returns nothing.
 std::optional<json::Object> analyse(Session &S, bool ChecksTermination,
-                                    Answer &Failure) {
+                                    Inconclusive &Why) {
   const std::string Output = S.file("shapes.json");
   std::vector<std::string> Options = {
       ChecksTermination ? "shapes=all" : "shapes=safety", "output=" + Output};
@@ -52,7 +52,7 @@ std::optional<json::Object> analyse(Session &S, bool ChecksTermination,
       Command.empty() ? ProcessStatus() : S.runHere(Command, DefaultMemory);
   auto Text = MemoryBuffer::getFile(Output);
   if (!E.exitedWith(0) || !Text) {
-    Failure = S.ended("the compiler", E);
+    Why = *S.ended("the compiler", E).open();
     return std::nullopt;
   }
   Expected<json::Value> Parsed = json::parse((*Text)->getBuffer());
@@ -61,10 +61,10 @@ std::optional<json::Object> analyse(Session &S, bool ChecksTermination,
     consumeError(Parsed.takeError());
   if (Found && Found->getObject("open"))
     return std::move(*Found);
-  Failure =
-      Found && Found->getString("stopped")
-          ? Answer::unknown(Found->getString("stopped")->str())
-          : Answer::failed("the output of the shape analysis is malformed");
+  Why = Found && Found->getString("stopped")
+            ? Inconclusive{Found->getString("stopped")->str()}
+            : Inconclusive{"the output of the shape analysis is malformed",
+                           /*IsFailure=*/true};
   return std::nullopt;
 }
 
@@ -113,6 +113,7 @@ void prepareShapes(const ProgramOptions &Source, const InstrumentedProgram &P,
 
 Answer runShapes(StringRef, Session &S) {
   Answer A;
+  Inconclusive &Why = *A.open();
   std::vector<std::string> Proved, Notes;
   std::vector<Invariant> Shown;
   const auto ChecksTermination = [](const PreparedInput::Described &Each) {
@@ -130,7 +131,7 @@ Answer runShapes(StringRef, Session &S) {
     };
     if (none_of(S.T.Prepared.ForShapes, IsInThisPass))
       continue;
-    const std::optional<json::Object> Found = analyse(S, WithEnd, A);
+    const std::optional<json::Object> Found = analyse(S, WithEnd, Why);
     if (!Found)
       break;
     for (const PreparedInput::Described &Each :
@@ -143,8 +144,8 @@ Answer runShapes(StringRef, Session &S) {
         continue;
       }
       A.ReasonByProperty[Each.Property] = Open.getString(*Caveat)->str();
-      if (A.Reason.empty())
-        A.Reason = A.ReasonByProperty[Each.Property];
+      if (Why.Reason.empty())
+        Why.Reason = A.ReasonByProperty[Each.Property];
     }
     std::vector<reported::Loop> Loops;
     json::Path::Root Root;
@@ -157,19 +158,20 @@ Answer runShapes(StringRef, Session &S) {
       Notes.push_back("terminates: no loop has a second iteration");
   }
   for (const PreparedInput::Described &Each : S.T.Prepared.ForShapes)
-    if (Each.Checks.empty() && A.Reason.empty())
-      A.Reason = "the shape analysis cannot check " + Each.Property;
-  if (!Proved.empty() && Proved.size() == S.T.Prepared.ForShapes.size()) {
-    A = Answer::proof();
-    A.IsUnconditional = true;
-    A.Notes = std::move(Notes);
-    A.Invariants = std::move(Shown);
-  }
-  A.Proved = std::move(Proved);
-  A.IsMinorReason = true;
-  A.IsInapplicable = all_of(S.T.Prepared.ForShapes, [](const auto &Each) {
+    if (Each.Checks.empty() && Why.Reason.empty())
+      Why.Reason = "the shape analysis cannot check " + Each.Property;
+  Why.IsMinor = true;
+  Why.IsInapplicable = all_of(S.T.Prepared.ForShapes, [](const auto &Each) {
     return Each.Checks.empty();
   });
+  if (!Proved.empty() && Proved.size() == S.T.Prepared.ForShapes.size()) {
+    EngineProof Proof;
+    Proof.IsUnconditional = true;
+    Proof.Notes = std::move(Notes);
+    Proof.Invariants = std::move(Shown);
+    A = std::move(Proof);
+  }
+  A.Proved = std::move(Proved);
   return A;
 }
 

@@ -84,7 +84,7 @@ static std::string findSkippedCode(const Engine &E, const Task &T,
 }
 
 Answer unlessSkipped(Answer A, const Engine &E, const Session &S) {
-  if (A.K != Answer::Kind::True || E.capabilities().IsTester ||
+  if (!A.proof() || E.capabilities().IsTester ||
       E.capabilities().Input == InputKind::Source)
     return A;
   const std::string Skipped = findSkippedCode(E, S.T, S.log());

@@ -16,8 +16,8 @@
 #include "driver/adapters/Reached.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/support/Target.h"
-#include "harness/api/Names.h"
 #include "shared/Profile.h"
+#include "shared/Wildcards.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/MemoryBuffer.h"
 
@@ -27,8 +27,8 @@ namespace transver {
 namespace {
 
 Answer inapplicable(const Twine &Reason) {
-  Answer A = Answer::unknown(Reason.str());
-  A.IsInapplicable = A.IsMinorReason = true;
+  Inconclusive A{Reason.str()};
+  A.IsInapplicable = A.IsMinor = true;
   return A;
 }
 
@@ -48,7 +48,7 @@ Answer searchStates(Session &S, std::vector<std::string> Flags,
   if (!Used)
     return Answer::failed(toString(Used.takeError()));
   for (const std::string &Name : *Used)
-    if (!api::matches(
+    if (!matchesAny(
             Name,
             "__VERIFIER_* reach_error exit abort __assert_fail memset memcpy "
             "__msan_* __stack_chk_* __*di3 _GLOBAL_OFFSET_TABLE_"))
@@ -80,19 +80,19 @@ Answer searchStates(Session &S, std::vector<std::string> Flags,
     return Answer::unknown(describe(E));
   StringRef Result = S.lastLine();
   if (Result.consume_front("true: ")) {
-    A = Answer::proof();
-    A.Notes = {"by executing the program from all of its " + Result.str()};
-    return A;
+    EngineProof Proof;
+    Proof.Notes = {"by executing the program from all of its " + Result.str()};
+    return Proof;
   }
   if (Result != "false")
     return Answer::unknown(Result.str());
-  A = Answer::alarm();
-  A.HasInputs = true;
-  A.Reason = "it was found from a saved state";
+  EngineAlarm Alarm;
+  Alarm.HasInputs = true;
+  Alarm.Doubt = "it was found from a saved state";
   for (StringRef Line : split(S.log(), '\n'))
     if (Line.consume_front("input "))
-      A.Inputs.push_back(readInput(Line));
-  return A;
+      Alarm.Inputs.push_back(readInput(Line));
+  return Alarm;
 }
 
 class StatesEngine final : public Engine {
@@ -141,10 +141,9 @@ public:
     // Emulation reveals thread-local variables by an external symbol.
     Answer A = searchStates(Own, {optimizationFlag(T), "-femulated-tls"},
                             /*HasShadow=*/false);
-    if (A.K == Answer::Kind::True &&
-        (T.Property.ChecksLiveness || T.Property.MustTerminate)) {
+    if (A.proof() && (T.Property.ChecksLiveness || T.Property.MustTerminate)) {
       A = Answer::unknown("no violation found");
-    } else if (A.K == Answer::Kind::True) {
+    } else if (A.proof()) {
       const std::string Reason =
           T.Facts.Untestable.empty()
               ? findNondeterminism(T, S.file("program.o"))
@@ -154,7 +153,7 @@ public:
                              /*HasShadow=*/true)
               : Answer::unknown("other executions may exist: " + Reason);
     }
-    A.IsMinorReason = true;
+    A.setMinor();
     return A;
   }
 };

@@ -64,6 +64,7 @@ Invocation::Invocation(StringRef Clang, ArrayRef<const char *> Argv) {
       Language = A->getValue();
     } else if (A->getOption().getKind() == opt::Option::InputClass) {
       HasInput = true;
+      IsConfigureProbe |= sys::path::filename(A->getValue()) == "conftest.c";
       HasObjects |= !isHeader(A->getValue(), Language);
     } else if (A->getOption().hasFlag(options::LinkerInput)) {
       // `-lm` or `-Wl,--version` alone also runs the linker.
@@ -86,13 +87,9 @@ Invocation::Invocation(StringRef Clang, ArrayRef<const char *> Argv) {
       !Args.hasArg(options::OPT_nolibc, options::OPT_nostartfiles) &&
       !Args.hasArg(options::OPT_r, options::OPT_nostdlib,
                    options::OPT_nodefaultlibs);
-  TakesAllocator = TakesLibraries && !Args.hasArg(options::OPT_shared) &&
-                   none_of(Args.getAllArgValues(options::OPT_fsanitize_EQ),
-                           [](StringRef Name) {
-                             return Name == "address" || Name == "hwaddress" ||
-                                    Name == "memory" || Name == "thread" ||
-                                    Name == "leak";
-                           });
+  IsShared = Args.hasArg(options::OPT_shared);
+  IsStatic =
+      !IsShared && Args.hasArg(options::OPT_static, options::OPT_static_pie);
   Output = Args.getLastArgValue(options::OPT_o, "a.out").str();
 }
 

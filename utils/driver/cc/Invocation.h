@@ -22,13 +22,13 @@ struct Invocation {
       false;
   /// The code is for this machine and its C library.
   bool IsHosted = false;
+  bool IsConfigureProbe = false; ///< An input is Autoconf's `conftest.c`.
   bool Links = false; ///< The linker produces a program or a library.
   /// The output uses the host's C library, so the runtime library can be linked
   /// in.
   bool TakesLibraries = false;
-  /// TakesLibraries holds, the output is an executable, and no sanitizer
-  /// replaces malloc(), so TransVer's allocator can be linked in.
-  bool TakesAllocator = false;
+  bool IsShared = false,
+       IsStatic = false; ///< `-shared`, and `-static` without it.
   /// The output is ELF, and neither static nor relocatable.
   bool MayBeDynamic = false;
   std::string Output; ///< The linker's output file.

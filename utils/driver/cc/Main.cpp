@@ -149,6 +149,39 @@ void addHangDetector(std::vector<std::string> &Command,
   Command.push_back("-Wl,--wrap=pthread_create,--undefined=pthread_create");
 }
 
+/// Adds the flags of the sanitizers. Those for memory report through
+/// runtime/monitor/sanitizers.h.
+void addSanitizers(std::vector<std::string> &Command, const MonitorNeeds &Needs,
+                   const Invocation &Invoked, bool ChecksMemory) {
+  if (Needs.Sanitizers.empty())
+    return;
+  const bool ChecksLeaks = Needs.Sanitizers.count("leak") || Needs.QueriesHeap;
+  Command.insert(Command.end(), {"--start-no-unused-arguments",
+                                 "-fsanitize=" + join(Needs.Sanitizers, ",")});
+  if (ChecksMemory)
+    Command.insert(Command.end(),
+                   {"-fsanitize-recover=address", "-gline-tables-only",
+                    "-fno-omit-frame-pointer", "-fno-optimize-sibling-calls"});
+  // Variables would move off the stack, and Autoconf would find that it grows upward.
+  if (ChecksMemory && Invoked.IsConfigureProbe)
+    Command.push_back("-fsanitize-address-use-after-return=never");
+  if (ChecksLeaks)
+    Command.push_back("-fpass-plugin=" + besideDriver("libtransver-roots.so"));
+  Command.push_back("--end-no-unused-arguments");
+  if (ChecksLeaks && Invoked.TakesLibraries)
+    Command.push_back("-Wl,--wrap=mmap,--wrap=mmap64,--wrap=mremap");
+  if (!ChecksMemory || !Invoked.TakesLibraries || Invoked.IsShared)
+    return;
+  // The sanitizer's own weak definitions come first, and the program may have others.
+  const auto Bind = [&](const Twine &Hook, const Twine &To) {
+    Command.push_back(("-Wl,--defsym=" + Hook + "=__transver_" + To).str());
+  };
+  Bind("__sanitizer_on_print", "sanitizer_prints");
+  Bind("__asan_default_options", "address_options");
+  if (Needs.Sanitizers.count("leak"))
+    Bind("__lsan_default_options", "leak_options");
+}
+
 void printUsage() {
   outs()
       << R"(usage: transver-cc --property NAME [OPTION]... [CLANG ARGUMENT]...
@@ -210,10 +243,12 @@ int main(int Count, const char **Argv) {
   if (Weaves && !findMonitorNeeds(S.PluginArgs,
                                   Invoked.IsHosted && hasHangDetector(), Needs))
     return 1;
-  if (!Needs.Sanitizer.empty())
-    Command.insert(Command.end(), {"--start-no-unused-arguments",
-                                   "-fsanitize=" + Needs.Sanitizer,
-                                   "--end-no-unused-arguments"});
+  const bool ChecksMemory =
+      Needs.Sanitizers.count("address") || Needs.Sanitizers.count("leak");
+  if (ChecksMemory && Invoked.Links && Invoked.IsStatic)
+    return fail("memory is monitored by AddressSanitizer, which does not work "
+                "with -static");
+  addSanitizers(Command, Needs, Invoked, ChecksMemory);
   if (Needs.Hangs)
     addHangDetector(Command, Invoked);
   Weaves = Needs.Plugin;
@@ -235,17 +270,17 @@ int main(int Count, const char **Argv) {
   }
   // Link the whole runtime library before the user's objects, so that its
   // definitions override the weak definitions in those objects.
-  if ((Weaves || Needs.Hangs) && Invoked.TakesLibraries) {
+  if ((Weaves || Needs.Hangs || ChecksMemory) && Invoked.TakesLibraries) {
     std::string Runtime = besideDriver("libtransver_rt.a");
     if (sys::fs::exists(Runtime))
       for (const std::string &Arg : {std::string("--whole-archive"), Runtime,
                                      std::string("--no-whole-archive")})
         Command.insert(Command.end(), {"-Xlinker", Arg});
   }
-  if (Weaves && Invoked.TakesAllocator && Needs.Allocator)
-    Command.insert(Command.end(),
-                   {"-Xlinker", besideDriver("transver_memory.o")});
   Command.insert(Command.end(), S.Rest.begin(), S.Rest.end());
+  // The executable has the sanitizer's runtime, so `-z defs` must not apply.
+  if (ChecksMemory && Invoked.Links && Invoked.IsShared)
+    Command.insert(find(Command, "--"), "-Wl,--unresolved-symbols=ignore-all");
   if (Weaves && Invoked.MayBeDynamic && Needs.SharedState &&
       !shareState(Command))
     return 1;

@@ -7,6 +7,7 @@
 #include "driver/execution/HangDetector.h"
 #include "driver/support/Arguments.h"
 #include "driver/support/Property.h"
+#include "shared/TextFile.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -29,7 +30,7 @@ static std::vector<Automaton> readAutomata(StringRef Name, bool IsFile) {
   SourceText Text;
   if (!IsFile)
     Text.Buffers.push_back(propertyText(Name));
-  else if (auto File = MemoryBuffer::getFile(Name))
+  else if (auto File = readTextFile(Name))
     Text.Buffers.push_back(std::move(*File));
   if (Text.Buffers.empty() || !Text.Buffers[0])
     return {};
@@ -39,11 +40,10 @@ static std::vector<Automaton> readAutomata(StringRef Name, bool IsFile) {
   return std::move(Result.Automata);
 }
 
-static StringRef replacingSanitizer(ArrayRef<Automaton> Automata) {
-  if (Automata.size() == 1)
-    for (StringRef Native : Automata[0].Native)
-      if (Native.consume_front(MonitoredBySanitizer))
-        return Native;
+static StringRef replacingSanitizer(const Automaton &A) {
+  for (StringRef Native : A.Native)
+    if (Native.consume_front(MonitoredBySanitizer))
+      return Native;
   return {};
 }
 
@@ -51,7 +51,7 @@ bool findMonitorNeeds(ArrayRef<std::string> PluginArgs, bool CanDetectHangs,
                       MonitorNeeds &Needs) {
   const bool SelectsGoal = any_of(
       PluginArgs, [](StringRef Arg) { return Arg.consume_front("goal="); });
-  StringRef Replaced, Stateful;
+  StringRef Races, Memory, Stateful;
   for (const std::string &Arg : PluginArgs) {
     const auto [Option, Name] = StringRef(Arg).split('=');
     Needs.PluginArgs.push_back(Arg);
@@ -59,10 +59,13 @@ bool findMonitorNeeds(ArrayRef<std::string> PluginArgs, bool CanDetectHangs,
       continue;
     const std::vector<Automaton> All =
         readAutomata(Name, Option == "automaton");
-    if (const StringRef Sanitizer = replacingSanitizer(All);
-        !Sanitizer.empty()) {
-      Needs.Sanitizer = Sanitizer.str();
-      Replaced = Name;
+    if (!All.empty() && all_of(All, [](const Automaton &A) {
+          return !replacingSanitizer(A).empty();
+        })) {
+      for (const Automaton &A : All) {
+        Needs.Sanitizers.insert(replacingSanitizer(A).str());
+        (replacingSanitizer(A) == "thread" ? Races : Memory) = Name;
+      }
       Needs.PluginArgs.pop_back();
       continue;
     }
@@ -85,15 +88,19 @@ bool findMonitorNeeds(ArrayRef<std::string> PluginArgs, bool CanDetectHangs,
             "' cannot be monitored at run time: " + Plan.Refusal);
       if (remembers(A) || Plan.KeepsConfigurations)
         Stateful = Name;
-      Needs.Allocator |= is_contained(A.Native, MonitorsHeap);
+      Needs.QueriesHeap |= is_contained(A.Native, MonitorsHeap);
     }
   }
   Needs.SharedState = !Stateful.empty();
-  // The sanitizer would also check the variables of the other monitors.
-  if (!Replaced.empty() && Needs.SharedState)
-    return reportFailure("'" + Replaced +
-                         "' is monitored by -fsanitize=" + Needs.Sanitizer +
-                         " and cannot be combined with '" + Stateful + "'");
+  if (Needs.QueriesHeap)
+    Needs.Sanitizers.insert("address");
+  // ThreadSanitizer would also check the variables of the other monitors.
+  if (const StringRef Other = Memory.empty() ? Stateful : Memory;
+      !Races.empty() && !Other.empty())
+    return reportFailure(
+        "'" + Races +
+        "' is monitored by -fsanitize=thread and cannot be combined with '" +
+        Other + "'");
   return true;
 }
 

@@ -5,6 +5,7 @@
 #define TRANSVER_DRIVER_CC_MONITORNEEDS_H
 
 #include "llvm/ADT/ArrayRef.h"
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,9 +17,10 @@ struct MonitorNeeds {
   std::vector<std::string> PluginArgs;
   bool Plugin = false;      ///< Some automaton is woven.
   bool SharedState = false; ///< Some automaton has state (Sharing.h).
-  bool Allocator = false;   ///< Some automaton queries TransVer's allocator.
   bool Hangs = false;       ///< The hang detector replaces a property.
-  std::string Sanitizer;    ///< The sanitizer that replaces a property, if any.
+  /// The sanitizers that replace properties, or that an automaton queries.
+  std::set<std::string> Sanitizers;
+  bool QueriesHeap = false; ///< Some automaton does so (weave/ghost/Watched.h).
 };
 
 /// Computes \p Needs for the automata that the plugin options \p PluginArgs

@@ -10,7 +10,7 @@
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/StringSaver.h"
 #include "llvm/Support/raw_ostream.h"
-#include <fcntl.h>
+#include <sys/mman.h>
 
 using namespace llvm;
 
@@ -90,16 +90,12 @@ bool shareState(std::vector<std::string> &Command) {
   if (!Script)
     return true;
 
-  // This process cannot remove the temporary file after it has called exec. So
-  // the file is unlinked at once, and the linker reads it through an inherited
-  // file descriptor.
-  int File;
-  SmallString<128> Path;
-  if (std::error_code Error =
-          sys::fs::createTemporaryFile("transver", "map", File, Path))
-    return reportFailure("cannot write a version script: " + Error.message());
-  sys::fs::remove(Path);
-  fcntl(File, F_SETFD, 0);
+  // This process cannot remove a temporary file after it has called exec. So
+  // the linker reads the script through an inherited file descriptor.
+  const int File = memfd_create("transver", 0);
+  if (File < 0)
+    return reportFailure(Twine("cannot write a version script: ") +
+                         strerror(errno));
   raw_fd_ostream(File, /*shouldClose=*/false)
       << amended((*Script)->getBuffer());
 

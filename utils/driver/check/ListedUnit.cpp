@@ -1,7 +1,7 @@
 //===- ListedUnit.cpp - Indexing translation units ------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "driver/check/Modular.h"
+#include "driver/check/ListedUnit.h"
 #include "driver/support/Clang.h"
 #include "driver/support/CompileCache.h"
 #include "driver/support/Files.h"
@@ -68,7 +68,7 @@ bool listUnits(ArrayRef<Compilation> Each, unsigned Jobs, bool Complains,
       return reportFailure(
           "'" + Each[0].Files[0] + "' and '" + Own.Files[0] +
           "' are compiled for different targets; name the files of one "
-          "target with --functions");
+          "target with --list functions");
     Units.push_back({Own});
     if (!readProjectFile(projectFileOf(Own)))
       return false;

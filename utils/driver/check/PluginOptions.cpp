@@ -7,8 +7,8 @@
 #include "driver/support/Clang.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Property.h"
+#include "shared/TextFile.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/LineIterator.h"
 #include "llvm/Support/Path.h"
 
 using namespace llvm;
@@ -17,7 +17,7 @@ namespace transver {
 namespace {
 
 std::unique_ptr<MemoryBuffer> readOrDiagnose(StringRef Path) {
-  auto Text = MemoryBuffer::getFile(Path);
+  auto Text = readTextFile(Path);
   if (Text)
     return std::move(*Text);
   fail("cannot read '" + Path + "': " + Text.getError().message());
@@ -37,9 +37,8 @@ bool addCandidateOptions(const CheckRequest &Request,
     if (!Text)
       return false;
     if (!Text->getBuffer().contains("entry_type")) {
-      for (line_iterator Line(*Text, /*SkipBlanks=*/true, '#');
-           !Line.is_at_eof(); ++Line)
-        PluginArgs.push_back(("candidate=" + Line->trim()).str());
+      for (const TextLine &Line : contentLines(Text->getBuffer()))
+        PluginArgs.push_back("candidate=" + Line.Text);
     } else if (const std::optional<Witness> W = witnessIn(Value, Request)) {
       for (const Invariant &I : W->Invariants)
         PluginArgs.push_back("candidate=" +
@@ -65,7 +64,7 @@ std::optional<Witness> witnessIn(StringRef Path, const CheckRequest &Request) {
   const std::unique_ptr<MemoryBuffer> Text = readOrDiagnose(Path);
   if (!Text)
     return {};
-  Expected<Witness> Read = readWitness(*Text, Request.Files);
+  Expected<Witness> Read = readWitness(*Text, UserText(Request));
   if (Read)
     return std::move(*Read);
   fail(toString(Read.takeError()));

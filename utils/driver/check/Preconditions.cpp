@@ -15,17 +15,20 @@
 
 #include "driver/check/Preconditions.h"
 #include "driver/adapters/CBMC.h"
-#include "driver/check/CandidateBugs.h"
+#include "driver/check/ListedUnit.h"
 #include "driver/portfolio/Confirm.h"
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Portfolio.h"
 #include "driver/portfolio/Vacuity.h"
 #include "driver/program/SourceCache.h"
+#include "driver/support/CompileCommands.h"
 #include "driver/support/Files.h"
 #include "driver/support/Paths.h"
+#include "driver/support/StringUtils.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
 #include <functional>
 
 using namespace llvm;
@@ -151,7 +154,7 @@ public:
     const std::string All = Dir + "/switches.c";
     if (sys::fs::create_directory(Dir) ||
         !transformAgain(Source, P,
-                        {"explain=yes", "library=computes", "choices=none"},
+                        {"explain=yes", "real-library=pure", "choices=none"},
                         Running.Program) ||
         !transformAgain(Source, P, PluginArgs, All))
       return;
@@ -174,16 +177,17 @@ public:
     Limits Soon = Within;
     Soon.Deadline = after(std::min(Left, std::max(0.7, Left / 6)));
     Session S(Searched, Dir, Soon);
-    const Answer A = cbmcEngine().run(cbmcEngine().locate(), S);
+    const Answer Reply = cbmcEngine().run(cbmcEngine().locate(), S);
     std::vector<BadCall> Found;
-    if (A.K != Answer::Kind::False || !run(A, /*IsGuess=*/false, Found))
+    if (!Reply.alarm() || !run(*Reply.alarm(), /*IsGuess=*/false, Found))
       return Found;
+    const EngineAlarm &A = *Reply.alarm();
     // The engine reports irrelevant inputs as 0. Vary them, so that conditions
     // on them are not mistaken for the cause.
     const auto IsZero = [](const Input &I) {
       return I.Value == "0" && I.Type != "_Bool" && I.Type != "unsigned char";
     };
-    Answer Like = A;
+    EngineAlarm Like = A;
     for (Input &I : Like.Inputs)
       if (IsZero(I))
         I.Value = "1";
@@ -205,7 +209,7 @@ private:
   /// Replays the alarm \p A. If the call of the entry function ends in a
   /// violation or in undefined behavior, adds the call to \p Found and returns
   /// true.
-  bool run(const Answer &A, bool IsGuess, std::vector<BadCall> &Found) {
+  bool run(const EngineAlarm &A, bool IsGuess, std::vector<BadCall> &Found) {
     Verdict V;
     V.Property = Property;
     V.Run = Again.run(A, IsGuess);
@@ -244,6 +248,34 @@ private:
   Replay Again{Runs};
 };
 
+/// Appends to \p PluginArgs what the source says of the calls of the entry function. Returns the
+/// candidate preconditions that a proof may assume, or std::nullopt if it may assume any.
+std::optional<std::vector<std::string>>
+readConventions(const CheckRequest &Request,
+                std::vector<std::string> &PluginArgs) {
+  std::optional<std::vector<std::string>> Admissible(std::in_place);
+  for (const std::string &File : Request.Files) {
+    std::deque<ListedUnit> Units;
+    if (!listUnits(forOneFile(Request, File), 1, /*Complains=*/false, Units) ||
+        Units.empty())
+      continue;
+    for (const json::Value &Each : *Units[0].List.getArray("stated"))
+      if (const std::string Option = formatv("stated={0}", Each);
+          !is_contained(PluginArgs, Option))
+        PluginArgs.push_back(Option);
+    const json::Object *F = Units[0].function(Request.Entry);
+    if (!F)
+      continue;
+    Admissible.reset();
+    if (const json::Object *Conventions = F->getObject("conventions")) {
+      Admissible = textsOf(*Conventions, "admissible");
+      for (const std::string &Name : textsOf(*Conventions, "bounded"))
+        PluginArgs.push_back("bounded=" + Name);
+    }
+  }
+  return Request.AllowsAnyPrecondition ? std::nullopt : Admissible;
+}
+
 /// Repeats one query on a function, refining its preconditions.
 class PreconditionSearch {
 public:
@@ -269,7 +301,9 @@ private:
   }
   int open(const ProgramOptions &Source);
   bool admits(const std::string &Condition) const {
-    return !Admissible || is_contained(*Admissible, Condition);
+    const StringRef Rest = StringRef(Condition).drop_while(isDigit);
+    return !Admissible || is_contained(*Admissible, Condition) ||
+           is_contained(*Admissible, "*" + Rest.str());
   }
   /// Returns the first current precondition that is not admissible, or null.
   const Precondition *findInadmissible() const {
@@ -361,7 +395,7 @@ void PreconditionSearch::settle() {
 int PreconditionSearch::runQuery() {
   for (const std::string &Path : listDirectory(Dir.path()))
     if (!is_contained(Before, Path) && sys::fs::remove(Path))
-      sys::fs::remove_directories(Path);
+      (void)sys::fs::remove_directories(Path);
   P = InstrumentedProgram();
   P.PluginArgs = PluginArgs;
   for (const Precondition &N : all())
@@ -378,11 +412,14 @@ int PreconditionSearch::runQuery() {
 /// otherwise the verdict is "unknown".
 int PreconditionSearch::giveUp() {
   const Precondition *Needed = findInadmissible();
-  const Remark Note =
-      Needed ? describeCandidateBug(Needed->Condition, Needed->Else)
-                   .by("inference")
-             : "no precondition was found that excludes all violating calls: " +
-                   Bad.back().Description.str();
+  Remark Note =
+      "no precondition was found that excludes all violating calls: " +
+      Bad.back().Description.str();
+  if (Needed) {
+    Note = Needed->Else.by("inference");
+    Note.Text = "candidate bug: fails unless " + Needed->Condition + " (" +
+                Note.Text + ")";
+  }
   const auto Reason =
       Needed ? UnknownReason::CandidateBug : UnknownReason::Undecided;
   Preconditions.clear();
@@ -426,6 +463,7 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
       return giveUp();
     if (int Status = runQuery())
       return Status;
+    const bool IsProved = V.S != IsFalse && V.provesAnything();
     if (!V.Run.Conditions.empty()) {
       if (IsOwn)
         return 0;
@@ -435,15 +473,13 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
           return Status;
       if (Bad.size() == MaxBefore && violatesOnEveryCall(1))
         return 0;
-    } else if (V.S == IsTrue && !Preconditions.empty() &&
+    } else if (IsProved && !Preconditions.empty() &&
                hasUnsatisfiablePreconditions(Quiet, P, Dir)) {
       Refused.push_back(Preconditions);
-    } else if (V.S == IsTrue && !Preconditions.empty() && secondsLeft() <= 0) {
-      V.S = IsUnknown;
-      V.FoundNoViolation = false;
-      V.Proved.clear();
-      V.Notes = {
-          "out of time while testing that the preconditions are satisfiable"};
+      V.withdrawProofs("no call satisfies the preconditions");
+    } else if (IsProved && !Preconditions.empty() && secondsLeft() <= 0) {
+      V.withdrawProofs(
+          "out of time while testing that the preconditions are satisfiable");
       P.Report = {};
       return 0;
     } else if (V.S == IsFalse && V.Run.Confirmed && !V.Preconditions.empty()) {
@@ -486,9 +522,9 @@ int checkQuery(const CheckRequest &Request, const CheckOptions &W,
       ProgramOptions(Request).within({Clock::time_point::max()});
   if (!Source.HasEntry)
     return runPortfolio(Source, W, Within, Dir, P, V);
-  const int Status = PreconditionSearch(Source, W, Within, Dir, P, V,
-                                        findAdmissibleCandidates(Request))
-                         .run(Source);
+  const auto Admissible = readConventions(Request, P.PluginArgs);
+  const int Status =
+      PreconditionSearch(Source, W, Within, Dir, P, V, Admissible).run(Source);
   if (!Status || secondsLeft() > 0)
     return Status;
   V.S = IsUnknown;

@@ -7,6 +7,7 @@
 #include "driver/commands/Commands.h"
 #include "driver/support/Defaults.h"
 #include "driver/support/Property.h"
+#include "shared/TextFile.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/Format.h"
 #include "llvm/Support/raw_ostream.h"
@@ -58,7 +59,7 @@ static int automata(const Arguments &Args) {
     }
     Text.Buffers.push_back(std::move(Buffer));
   } else {
-    auto File = MemoryBuffer::getFileOrSTDIN(Given);
+    auto File = readTextFile(Given);
     if (!File) {
       std::vector<std::string> Known = allProperties();
       if (Given.find_first_of("/.") == StringRef::npos)

@@ -6,15 +6,16 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/check/Functions.h"
-#include "driver/check/LibraryCheck.h"
-#include "driver/check/OneFunction.h"
-#include "driver/check/Staged.h"
-#include "driver/check/Work.h"
-#include "driver/commands/CheckProgram.h"
+#include "driver/check/CheckProgram.h"
+#include "driver/check/Publish.h"
+#include "driver/check/Validate.h"
 #include "driver/commands/Commands.h"
-#include "driver/commands/Output.h"
-#include "driver/commands/Validate.h"
+#include "driver/functions/Functions.h"
+#include "driver/functions/Fuzz.h"
+#include "driver/functions/Loops.h"
+#include "driver/functions/OneFunction.h"
+#include "driver/functions/Staged.h"
+#include "driver/functions/Work.h"
 #include "driver/program/TaskFile.h"
 #include "driver/report/Reports.h"
 #include "driver/support/CompileCommands.h"
@@ -89,8 +90,7 @@ bool checkCombination(const Arguments &Args) {
     const bool IsReport = IsAmong("--json --sarif --junit --report");
     if (Args.IsStaged &&
         (IsReport ||
-         IsAmong(
-             "--entry --changed-since --base --part --witness --write-test")))
+         IsAmong("--entry --changed-since --part --witness --write-test")))
       return reportFailure("'--staged' cannot be combined with '" + Name + "'");
     if (IsReport && !Args.WorkDir.empty() && !Args.UsesSlurm)
       return reportFailure(
@@ -107,10 +107,27 @@ bool checkCombination(const Arguments &Args) {
   return true;
 }
 
+int checkConfiguration(CheckRequest Request) {
+  TemporaryDirectory Preprocessed;
+  if (Request.hasEntry() && Request.WitnessToValidate.empty())
+    if (const std::optional<int> Status = checkEntry(Request, Preprocessed))
+      return *Status;
+  if (!useCompileCommands(Request) || !checkInputFiles(Request))
+    return IsError;
+  if (Request.Files.empty())
+    return reportErrorStatus("no input file, see 'transver check --help'");
+  if (!Request.WitnessToValidate.empty())
+    return validate(Request);
+  return isTaskFile(Request.Files[0]) ? checkTask(Request)
+                                      : checkAndReport(Request);
+}
+
 int checkInput(CheckRequest Request) {
   for (const std::string &Dir : Request.CorpusDirs)
     if (!sys::fs::is_directory(Dir))
       return reportErrorStatus("'" + Dir + "' is not a directory");
+  if (!EngineSelection(Request).checkWords() || diagnoseUnusableEngine(Request))
+    return IsError;
   enableImplementation(Request);
   if (Request.IsStaged)
     return checkStaged(Request);
@@ -129,53 +146,52 @@ int checkInput(CheckRequest Request) {
       !checkWritable(
           pathOfProperty(Request, Request.Output.Test, "PROPERTY", "c")))
     return IsError;
-  TemporaryDirectory Preprocessed;
-  if (Request.hasEntry() && Request.WitnessToValidate.empty())
-    if (const std::optional<int> Status = checkEntry(Request, Preprocessed))
-      return *Status;
-  if (!useCompileCommands(Request) || !checkInputFiles(Request))
-    return IsError;
-  if (Request.Files.empty())
-    return reportErrorStatus("no input file, see 'transver check --help'");
-  if (!Request.WitnessToValidate.empty())
-    return validate(Request);
-  return isTaskFile(Request.Files[0]) ? checkTask(Request)
-                                      : checkAndReport(Request);
+  size_t Count = 1;
+  if (Compilation Trial = Request;
+      !Request.hasEntry() || Request.Files.size() == 1)
+    if (!useCompileCommands(Trial, &Count))
+      return IsError;
+  int Status = IsTrue;
+  while ((Status == IsTrue || Status == IsUnknown) &&
+         Request.Configuration++ < Count) {
+    if (Count > 1)
+      outs() << "configuration " << Request.Configuration << " of " << Count
+             << ":\n";
+    Request.Output.HasOpenResult = Status == IsUnknown;
+    if (const int Own = checkConfiguration(Request); Own != IsTrue)
+      Status = Own;
+  }
+  return Status;
 }
 
 int check(const Arguments &Args) {
-  if (!checkCombination(Args) || !checkOutputPaths(Args))
+  if (!checkCombination(Args) || !checkNoStreams(Args) ||
+      !checkOutputPaths(Args))
     return IsError;
   const StatusLine Progress;
-  const int Status = checkInput(Args);
+  const bool HasSpace = TemporaryDirectory().createOrReport();
+  const int Status = HasSpace ? checkInput(Args) : IsError;
   outs().flush();
-  // The reader of a pipe may stop at the first violation.
-  if (outs().error() == std::errc::broken_pipe)
-    outs().clear_error();
+  if (Status >= IsError || stopSignal() || hasFilledDisk())
+    reportFailedRun(Args);
   return stopSignal() ? 128 + stopSignal() : Status;
-}
-
-std::vector<std::pair<std::string, std::string>> listEngines() {
-  std::vector<std::pair<std::string, std::string>> Rows;
-  for (const Engine *E : allEngines())
-    Rows.emplace_back(E->name().str(), E->description().str());
-  // The precondition engine is not in allEngines(), because it checks functions
-  // modularly, outside the portfolio.
-  Rows.emplace_back(PreconditionEngine.str(),
-                    "precondition inference, for --entry and libraries");
-  return Rows;
 }
 
 constexpr OptionSection CheckSections[] = {
     {"what to check",
      "--property --automaton -p --entry --changed-since --staged"},
-    {"limits", "--timelimit --memlimit -j --max-runs --seed"},
+    {"limits", "--timelimit --memlimit -j --max-runs --max-unwind "
+               "--max-refinements --seed"},
     {"reports", "--list --report --json --sarif --junit --write-test"},
     {"assumptions", "--malloc --models --input-size --preconditions --strict"},
+    {"the meaning of properties",
+     "--function --label --stack-limit --abort --environment --fairness "
+     "--library --threads --skip"},
     {"engines and their hints",
      "--engine --engine-command --cross-check --corpus --invariant "
-     "--ranking-function --candidates --plugin-arg"},
-    {"competitions and clusters", "--witness --validate --write-work --slurm"}};
+     "--ranking-function --candidates --plugin-arg --clang"},
+    {"competitions and clusters",
+     "--witness --validate --part --write-work --slurm"}};
 
 } // namespace
 
@@ -196,11 +212,11 @@ const CommandInfo CheckCommand = {
     "Checks a program or library. A property is proved, violated or unknown.\n"
     "Without a property, checks the defaults that 'transver automata' lists.\n"
     "The exit status is 0, 1 or 2; 3 and more mean an error.",
-    ForCheck | ForWeaving | ForProgram,
-    /*ForwardsPluginArgs=*/true,
+    ForCheck | ForProgram,
+    /*ForwardsPluginArgs=*/false,
     check,
     IsError,
-    listEngines,
+    describeEngines,
     CheckSections};
 
 } // namespace transver

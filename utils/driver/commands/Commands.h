@@ -24,7 +24,7 @@ extern const CommandInfo AutomataCommand;
 /// reporting an invalid value.
 bool parseRequest(const CommandInfo &Command, Arguments &Args);
 
-/// Implements WorkerCommand (check/FunctionChecker.h).
+/// Implements WorkerCommand (functions/FunctionChecker.h).
 int runWorker(llvm::StringRef RequestFile, llvm::StringRef ResultFile);
 
 } // namespace transver

@@ -18,8 +18,12 @@ static std::vector<std::string> valuesOf(const OptionInfo &Option) {
   const StringRef Name = Option.Name;
   if (Name == "--property")
     return allProperties();
-  if (Name == "--engine" || Name == "--first" || Name == "--then")
-    return engineNames();
+  if (Name == "--engine" || Name == "--first" || Name == "--then") {
+    std::vector<std::string> Names;
+    for (const auto &Row : describeEngines())
+      Names.push_back(Row.first);
+    return Names;
+  }
   std::vector<std::string> Values;
   SmallVector<StringRef, 8> Parts;
   StringRef(Option.Value).split(Parts, '|');

@@ -8,8 +8,8 @@
 //===----------------------------------------------------------------------===//
 
 #include "driver/adapters/FramaC.h"
+#include "driver/chain/Coverage.h"
 #include "driver/commands/Commands.h"
-#include "driver/commands/Coverage.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
@@ -51,9 +51,8 @@ bool findByEva(const Arguments &Args, const TemporaryDirectory &Dir,
   T.Facts = std::move(*Facts);
   Session S(T, Dir.path(), Within);
   Answer A = findWithEva(Program, S, Args.Files[0], Found);
-  if (Found.Goals.empty() && Found.Unproved.empty() &&
-      A.K != Answer::Kind::True)
-    return reportFailure("frama-c: " + A.Reason);
+  if (Found.Goals.empty() && Found.Unproved.empty() && !A.proof())
+    return reportFailure("frama-c: " + A.reason());
   return true;
 }
 
@@ -87,9 +86,8 @@ int condition(const Arguments &Args) {
                             "frama-c or --from coverage")
                     : "--from must be 'frama-c' or 'coverage', not '" + From +
                           "'");
-  if (File == "-")
-    return fail("cannot read the program from standard input: this command "
-                "reads it more than once");
+  if (!checkNoStreams(Args))
+    return 1;
 
   std::vector<std::string> Tests;
   for (const std::string &Named : valuesOf(Args, "--tests"))

@@ -1,7 +1,7 @@
 //===- Harness.cpp - transver harness -------------------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "driver/check/Modular.h"
+#include "driver/check/ListedUnit.h"
 #include "driver/commands/Commands.h"
 #include "driver/execution/ProgramInputs.h"
 #include "driver/fuzzing/Seeds.h"
@@ -9,6 +9,7 @@
 #include "driver/support/Limits.h"
 #include "harness/api/Names.h"
 #include "shared/OwnFiles.h"
+#include "shared/Wildcards.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
@@ -46,10 +47,10 @@ static std::string ossFuzzBuildScript(const Library &L, StringRef Dir) {
       Word = "-I" + realPath(Path);
     if (const size_t At = Word.find(L.Root); At != std::string::npos)
       Word.replace(At, L.Root.size(), ".");
-    (api::matches(Word, "*.so *.so.* *.a") ? Libraries
-     : Word[0] != '-'                      ? Sources
-     : toLower(Word[1]) == 'l'             ? Libraries
-                                           : Flags) += " " + shellWord(Word);
+    (matchesAny(Word, "*.so *.so.* *.a") ? Libraries
+     : Word[0] != '-'                    ? Sources
+     : toLower(Word[1]) == 'l'           ? Libraries
+                                         : Flags) += " " + shellWord(Word);
   }
   return formatv(R"(#!/bin/bash -eu
 # {4}

@@ -7,14 +7,15 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/check/FunctionChecker.h"
 #include "driver/commands/Commands.h"
 #include "driver/commands/Manual.h"
 #include "driver/commands/Protect.h"
 #include "driver/execution/Sandbox.h"
+#include "driver/functions/FunctionChecker.h"
 #include "driver/portfolio/EngineSelection.h"
 #include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"
+#include "shared/OutputFiles.h"
 #include "transver/Config.h"
 #include "transver/Revision.h"
 #include "llvm/ADT/Twine.h"
@@ -35,8 +36,8 @@ static void printVersion() {
             "\ncommit: " TRANSVER_REVISION "\nsandbox: "
          << describeSandbox() << '\n';
   std::map<std::string, std::vector<StringRef>> ByPath;
-  if (sys::fs::can_execute(besideDriver("transver-precond")))
-    ByPath["built in"].push_back(PreconditionEngine);
+  if (sys::fs::can_execute(besideDriver("transver-loop-prover")))
+    ByPath["built in"].push_back(LoopProverName);
   for (const Engine *E : allEngines()) {
     const std::string Path = E->locate();
     ByPath[Path.empty()     ? "not installed"
@@ -49,9 +50,36 @@ static void printVersion() {
     outs() << "  " << join(Names, ", ") << ": " << Path << '\n';
 }
 
-int main(int Count, const char **Argv) {
-  DriverPath = sys::fs::getMainExecutable(
-      Argv[0], reinterpret_cast<void *>(&printCommands));
+static bool isOnUnusableDisk(StringRef Path) {
+  const std::error_code Cause = errorToErrorCode(
+      handleErrors(OutputFiles().add(Path, "\n"), [](const StringError &E) {
+        return E.convertToErrorCode() == inconvertibleErrorCode()
+                   ? Error::success()
+                   : errorCodeToError(E.convertToErrorCode());
+      }));
+  return Cause == std::errc::no_space_on_device ||
+         Cause == std::errc::read_only_file_system || Cause.value() == EDQUOT;
+}
+
+static int runCommand(const CommandInfo &Command, Arguments &Args) {
+  if (!parseRequest(Command, Args) || !protectUsersFiles(Args))
+    return Command.ErrorStatus;
+  // `check` and `harness` read the compilation database themselves, to
+  // process each input file with that file's flags.
+  if (Command.Groups & ForProgram && &Command != &CheckCommand &&
+      &Command != &HarnessCommand &&
+      (!useCompileCommands(Args) || !checkInputFiles(Args)))
+    return Command.ErrorStatus;
+  const int Status = Command.Run(Args);
+  // The plugin has given the cause, but Clang has only one status for all errors.
+  const StringRef Output = Args.get("-o");
+  return Status == 1 && Command.ErrorStatus == 1 && !Output.empty() &&
+                 isOnUnusableDisk(Output)
+             ? IsError
+             : Status;
+}
+
+static int run(int Count, const char **Argv) {
   ArrayRef<const char *> AllArgs(Argv, Count);
   if (Count < 2) {
     printCommands(Commands, errs());
@@ -89,19 +117,28 @@ int main(int Count, const char **Argv) {
       case Parsed::Error:
         return Command->ErrorStatus;
       case Parsed::Arguments:
-        if (!parseRequest(*Command, Args) || !protectUsersFiles(Args))
-          return Command->ErrorStatus;
-        // `check` and `harness` read the compilation database themselves, to
-        // process each input file with that file's flags.
-        if (Command->Groups & ForProgram && Command != &CheckCommand &&
-            Command != &HarnessCommand &&
-            (!useCompileCommands(Args) || !checkInputFiles(Args)))
-          return Command->ErrorStatus;
-        return Command->Run(Args);
+        return runCommand(*Command, Args);
       }
     }
     Known.push_back(Command->Name);
   }
   return reportErrorStatus("unknown command '" + Name + "'; the commands are " +
                            listOf(Known));
+}
+
+int main(int Count, const char **Argv) {
+  DriverPath = sys::fs::getMainExecutable(
+      Argv[0], reinterpret_cast<void *>(&printCommands));
+  int Status = run(Count, Argv);
+  outs().flush();
+  // The reader of a pipe may stop at the first violation.
+  if (outs().has_error() && outs().error() != std::errc::broken_pipe)
+    Status = reportErrorStatus("cannot write to the standard output: " +
+                               outs().error().message());
+  if (hasFilledDisk())
+    Status = reportErrorStatus(
+        "no space left on the device of the temporary files; set TMPDIR");
+  outs().clear_error();
+  errs().clear_error();
+  return Status;
 }

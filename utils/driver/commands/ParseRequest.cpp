@@ -1,8 +1,9 @@
 //===- ParseRequest.cpp - From options to a request -----------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "driver/check/Loops.h"
 #include "driver/commands/Commands.h"
+#include "driver/functions/Fuzz.h"
+#include "driver/functions/Loops.h"
 #include "driver/support/Limits.h"
 #include "llvm/Support/Path.h"
 
@@ -57,7 +58,7 @@ static bool parseValue(const OptionValue &Value, CheckRequest &R) {
       return Value.count(*Field);
   if (Name == "-j")
     return Value.count(R.Jobs.emplace());
-  if (Name == "--timelimit" || Name == "--budget")
+  if (Name == "--timelimit")
     return Value.time(R.Seconds.emplace());
   if (Name == "--memlimit")
     return Value.size(R.Memory);
@@ -99,7 +100,7 @@ bool parseRequest(const CommandInfo &Command, Arguments &Args) {
       {"--corpus", &R.CorpusDirs},
       {"--engine-command", &R.EngineCommands},
       {"--witness", &R.Output.Witnesses}};
-  for (const OptionGroup Group : {ForWeaving, ForReduce})
+  for (const OptionGroup Group : {ForWeaving, ForReduce, ForCheck})
     if (Command.Groups & Group)
       addPluginOptions(Group, Args, R.PluginArgs);
   for (const auto &[Option, Field] : Texts)
@@ -121,20 +122,17 @@ bool parseRequest(const CommandInfo &Command, Arguments &Args) {
     if (!parseValue({Name, Text}, R))
       return false;
   }
-  // Older scripts give --timelimit for one function besides, and say `needs`.
-  if (Args.has("--budget"))
-    parseSeconds(Args.get("--budget"), R.Seconds.emplace());
   for (const StringRef Name : split(Args.get("--engine"), ","))
     if (!Name.empty())
-      R.Engines.emplace_back(Name == "needs" ? "preconditions" : Name);
+      R.Engines.emplace_back(Name);
   R.IsStrict = Args.has("--strict");
-  // --functions is the older spelling of `--list functions`.
   R.ChecksFunctions =
-      Args.has("--functions") ||
-      ((R.Output.ListsFunctions || R.Output.ListsLoops) && !R.hasEntry());
+      (R.Output.ListsFunctions || R.Output.ListsLoops || selectsOnlyLoops(R)) &&
+      !R.hasEntry();
   // These options ask about each function, and not only for the bugs.
-  if (!R.Output.ListsLoops && !(R.usesOnly("none") && analyzesLoops(R)))
-    R.Output.ListsFunctions |= R.ChecksFunctions || !R.fuzzesLibraries();
+  if (!R.Output.ListsLoops &&
+      !(!EngineSelection(R).hasQueryEngines() && analyzesLoops(R)))
+    R.Output.ListsFunctions |= R.ChecksFunctions || !fuzzesLibraries(R);
   R.IsStaged = Args.has("--staged");
   R.UsesSlurm = Args.has("--slurm");
   R.Output.NeedsSteps = R.Output.NeedsPages || !R.Output.SARIF.empty();

@@ -15,7 +15,9 @@
 #include "driver/support/Paths.h"
 #include "driver/support/Process.h"
 #include "driver/support/StringUtils.h"
+#include "driver/support/Target.h"
 #include "shared/OwnFiles.h"
+#include "shared/TextFile.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -65,20 +67,17 @@ bool findTasks(StringRef Named, StringRef Output,
     Found.insert(Named.str());
     return true;
   }
-  auto Buffer = MemoryBuffer::getFile(Named);
+  auto Buffer = readTextFile(Named);
   if (!Buffer)
     return reportFailure("cannot read '" + Named +
                          "': " + Buffer.getError().message());
-  SmallVector<StringRef, 0> Lines;
-  (*Buffer)->getBuffer().split(Lines, '\n');
-  unsigned Number = 0;
   bool IsGood = true;
-  for (StringRef Line : Lines) {
-    ++Number;
-    Line = Line.split('#').first.trim();
-    if (Line.empty())
-      continue;
-    SmallString<256> Pattern(sys::path::parent_path(Named));
+  for (const auto &[Number, Text] : contentLines((*Buffer)->getBuffer())) {
+    const StringRef Line = StringRef(Text).split('#').first.trim();
+    SmallString<256> Pattern;
+    for (const char C : sys::path::parent_path(Named))
+      Pattern +=
+          (StringRef("*?[\\").contains(C) ? "\\" : "") + std::string(1, C);
     sys::path::append(Pattern, Line);
     glob_t Matches;
     if (glob(Pattern.c_str(), 0, nullptr, &Matches) == 0) {
@@ -98,7 +97,7 @@ bool findTasks(StringRef Named, StringRef Output,
 /// Returns true if the property file \p Path states a goal of test generation,
 /// which has no verdict.
 bool isCoverageProperty(StringRef Path) {
-  auto Buffer = MemoryBuffer::getFile(Path);
+  auto Buffer = readTextFile(Path);
   return Buffer && Regex("^[ \t]*COVER[ \t]*\\(", Regex::Newline)
                        .match((*Buffer)->getBuffer());
 }
@@ -183,7 +182,13 @@ public:
                       Task = (Base + ".yml").str();
     const std::string &Input = J.Task.Inputs[0];
     // The task file is written last, so its presence implies complete output.
+    // The headers of a program are not known, so it must have none.
     if (isNewer(Task, Input) && isNewer(Task, J.Task.Path) &&
+        isNewer(Task, J.Property.File) &&
+        all_of(Args.namedFiles(),
+               [&](StringRef File) { return isNewer(Task, File); }) &&
+        selectFlags(Args.ClangFlags, "-include* -imacros* @*").empty() &&
+        !Regex("#[ \t]*include").match(readTrustedFile(Input)) &&
         sys::fs::exists(Program) && wasMadeAlike(Task))
       return Outcome::Kept;
     if (std::error_code Error =
@@ -246,7 +251,7 @@ private:
                        const Claim &Soundness) {
     std::string Text =
         Made + "format_version: '2.0'\n\ninput_files: '" +
-        sys::path::filename(Program).str() +
+        join(split(sys::path::filename(Program), '\''), "''") +
         "'\n\nproperties:\n  - property_file: " + propertyFile(J) + "\n";
     bool IsFalse = J.Property.Expected == TaskFile::Verdict::False;
     if (J.Property.Expected != TaskFile::Verdict::Unknown &&

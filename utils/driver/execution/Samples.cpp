@@ -5,6 +5,7 @@
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "harness/api/Names.h"
+#include "shared/Wildcards.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
@@ -75,8 +76,8 @@ struct SampleCollector {
       return;
     Scanned += IsTest || Search.OnlyDirectories || !Name.contains('.');
     if (Scanned > MaxScannedFiles || BytesRead > Search.MaxBytesRead ||
-        api::matches(Name, ".* CMake* Makefile* README* LICENSE* *.o *.a *.so "
-                           "*.sh *.py *.rb *.am *.cmake *.dict *.options"))
+        matchesAny(Name, ".* CMake* Makefile* README* LICENSE* *.o *.a *.so "
+                         "*.sh *.py *.rb *.am *.cmake *.dict *.options"))
       return;
     IsTest |= Depth && isTestName(Name);
     if (sys::fs::is_directory(Path)) {
@@ -89,7 +90,7 @@ struct SampleCollector {
     const StringRef Extension = Name.rsplit('.').second;
     IsTest |= Extension.size() > 1 && Name != "compile_commands.json" &&
               StringRef(Search.LibraryNames).contains_insensitive(Extension);
-    if (api::matches(Name, "*corpus.zip *seeds.zip"))
+    if (matchesAny(Name, "*corpus.zip *seeds.zip"))
       return addArchive(Path);
     uint64_t Size;
     if (!IsTest || sys::fs::file_size(Path, Size))
@@ -104,7 +105,7 @@ struct SampleCollector {
     // The encoding may be a format that the project reads.
     if (Extension == "uu" && Text.size() < 256)
       addFile(Path, Text);
-    if (!api::matches(Name, "*.c *.h *.cc *.cpp *.inc"))
+    if (!matchesAny(Name, "*.c *.h *.cc *.cpp *.inc"))
       return addFile(StringRef(Path).rsplit(".uu").first, uudecode(Text));
     for (const std::string &Literal : literalsIn(Text))
       if (Literal.size() > 2)
@@ -171,7 +172,7 @@ std::string projectRoot(ArrayRef<std::string> Files) {
   };
   while (sys::path::has_parent_path(Root) &&
          (any_of(Files, IsOutside) ||
-          api::matches(sys::path::filename(Root), "src source lib include")))
+          matchesAny(sys::path::filename(Root), "src source lib include")))
     Root = sys::path::parent_path(Root).str();
   return Root;
 }

@@ -25,13 +25,6 @@ static StringRef flagsFor(Sanitize Purpose) {
   case Sanitize::TrapIndices:
     return "-fsanitize=array-bounds,shift-exponent "
            "-fsanitize-trap=array-bounds,shift-exponent";
-  case Sanitize::ProverChecks:
-    return "-fno-sanitize=all "
-           "-fsanitize=signed-integer-overflow,shift,array-bounds,vla-bound "
-           "-fno-sanitize-recover=all -fno-sanitize-trap=all";
-  case Sanitize::ProverFaults:
-    return "-fsanitize=address,null,array-bounds,vla-bound,"
-           "signed-integer-overflow,shift,integer-divide-by-zero";
   case Sanitize::Library:
     return "-fno-sanitize=all -fsanitize=address,array-bounds,"
            "integer-divide-by-zero,shift,unreachable "

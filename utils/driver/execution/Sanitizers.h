@@ -27,8 +27,6 @@ enum class Sanitize {
   Overflow,       ///< Reports signed overflow, and continues.
   Usual,          ///< What a user would choose, for reproducers.
   TrapIndices,    ///< Array indices and shift amounts, without a runtime.
-  ProverChecks,   ///< The checks that utils/engines/precond reads from the IR.
-  ProverFaults,   ///< All faults that utils/engines/precond predicts.
   Library,        ///< What runtime/fuzz/library needs for any property.
   Coverage,       ///< For libFuzzer.
   AllBlocks,      ///< Coverage, precise enough to count lines.

@@ -7,12 +7,13 @@
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/fuzzing/Seeds.h"
-#include "driver/fuzzing/WorkerSchedule.h"
+#include "driver/fuzzing/Workers.h"
 #include "driver/support/Cache.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Terminal.h"
+#include "driver/support/TimeSharing.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -52,7 +53,7 @@ public:
   Expected<CampaignResult> run(const CheckRequest &Request) {
     if (Error E = Build.buildFuzzer())
       return E;
-    Schedule.emplace(L.Harness, Options.Jobs);
+    Workers = planWorkers(L.Harness, Options.Jobs);
     const BlockLines Blocks(Build.fuzzer());
     if (const std::error_code Failure = prepareFiles(Request, Blocks))
       return errorCodeToError(Failure);
@@ -69,8 +70,8 @@ public:
                       Dir.file("program-seeds"));
       SearchSeconds = secondsSince(Start);
     });
-    std::vector<std::string> Logs(Schedule->size());
-    std::thread Workers([&] { runWorkers(Logs); });
+    std::vector<std::string> Logs(Workers.size());
+    std::thread Supervisor([&] { runWorkers(Logs); });
     std::promise<void> CorpusIsFinal;
     const std::future<void> Keeper =
         std::async(std::launch::async, &Campaign::keepCorpus, this,
@@ -79,7 +80,7 @@ public:
       examineCandidates(/*IsFinal=*/false);
       std::this_thread::sleep_for(std::chrono::milliseconds(50));
     }
-    Workers.join();
+    Supervisor.join();
     ProgramSeeds.wait();
     CorpusIsFinal.set_value();
     Result.Seconds = secondsSince(Start);
@@ -115,8 +116,8 @@ private:
       if (const std::error_code Failure = sys::fs::create_directories(Path))
         return Failure;
     const auto State = std::make_unique<CampaignState>();
-    for (size_t I = 0; I < Schedule->size(); ++I)
-      State->Progress.Workers[I].Mode = Schedule->modeOf(I);
+    for (size_t I = 0; I < Workers.size(); ++I)
+      State->Progress.Workers[I].Mode = Workers[I].Mode;
     State->Progress.MaxMegabytes = MegabytesPerJob * std::max(Options.Jobs, 2u);
     State->Progress.Workers[ProbingWorker].Mode = CampaignPrograms;
     Blocks.markTargets(
@@ -236,21 +237,19 @@ private:
     });
   }
 
-  /// Returns the kinds of faults (runtime/fuzz/library/faults.h) that may
+  /// Returns the kinds of faults (runtime/fuzz/library/fault-kinds.def) that may
   /// violate a requested property. No time is spent on the others.
   std::string requestedFaults() const {
     static constexpr std::pair<const char *, const char *> Kinds[] = {
-        {"memory", "SEGV bad-free null-pointer-use integer-divide-by-zero "
-                   "signed-integer-overflow unreachable-call"},
-        {"stack", "stack-overflow"},
-        {"leak", "leaked"},
-        {"assertion", "assertion"}};
+#define FAULT(KIND, NAME, REPORTS) {NAME, REPORTS},
+#include "runtime/fuzz/library/fault-kinds.def"
+    };
     std::string Requested =
         Checks.Everywhere.empty() ? "automaton" : "automaton arithmetic";
     if (Options.IsRequested("termination"))
       Requested += " hang stack";
     for (const auto &[Kind, Faults] : Kinds)
-      if (any_of(split(Faults, " "),
+      if (any_of(splitNonEmpty(Faults, ' '),
                  [&](StringRef Fault) { return isRequested(Fault); }))
         (Requested += ' ') += Kind;
     return Requested;
@@ -275,38 +274,49 @@ private:
   void runWorkers(std::vector<std::string> &Logs) {
     const int State = open(Build.writable("state").c_str(),
                            O_WRONLY | O_NOFOLLOW | O_CLOEXEC);
-    std::vector<std::future<std::string>> Workers(Schedule->size());
-    for (Clock::time_point Last = Start; !Stop;) {
-      size_t Ended = 0;
+    std::vector<std::future<std::string>> Runs(Workers.size());
+    const auto Set = [&](size_t I, size_t Member, uint64_t Value) {
+      (void)!pwrite(State, &Value, sizeof Value,
+                    offsetof(CampaignState, Progress.Workers) +
+                        I * sizeof(CampaignWorker) + Member);
+    };
+    TimeSharing Turns(Options.Jobs);
+    std::vector<int> Running;
+    for (double Last = 0; !Stop;) {
+      const CampaignProgress Progress = readState();
+      const double Now = secondsSince(Start), Elapsed = Now - Last;
+      Last = Now;
+      size_t Alive = 0;
+      bool HaveAllRun = true;
       for (size_t I = 0; I < Workers.size(); ++I) {
-        const auto Set = [&](size_t Member, uint64_t Value) {
-          (void)!pwrite(State, &Value, sizeof Value,
-                        offsetof(CampaignState, Progress.Workers) +
-                            I * sizeof(CampaignWorker) + Member);
-        };
-        const bool IsPaused = !Schedule->isRunning(I);
-        Set(offsetof(CampaignWorker, IsPaused), IsPaused);
-        if (!IsPaused && !Workers[I].valid())
-          Workers[I] = std::async(std::launch::async, &Campaign::work, this, I);
-        if (Workers[I].valid() && Workers[I].wait_for(Clock::duration()) ==
-                                      std::future_status::ready) {
-          Schedule->retire(I);
-          Set(offsetof(CampaignWorker, Megabytes), 0);
-          ++Ended;
+        Workers[I].update(Progress.Workers[I],
+                          is_contained(Running, int(I)) ? Elapsed : 0);
+        if (Runs[I].valid() &&
+            Runs[I].wait_for(Clock::duration()) == std::future_status::ready) {
+          Turns.remove(I);
+          Set(I, offsetof(CampaignWorker, Megabytes), 0);
+          continue;
         }
+        ++Alive;
+        HaveAllRun &= Workers[I].hasHadTimeToStall();
+        Turns.set(I, Workers[I].weight(Progress.Workers[I]));
+      }
+      Running = Turns.advance(Now);
+      for (size_t I = 0; I < Workers.size(); ++I) {
+        const bool IsRunning = is_contained(Running, int(I));
+        Set(I, offsetof(CampaignWorker, IsPaused), !IsRunning);
+        if (IsRunning && !Runs[I].valid())
+          Runs[I] = std::async(std::launch::async, &Campaign::work, this, I);
       }
       reportProgress();
-      Stop = Ended == Workers.size() || isOver(End) ||
-             (isStalled() && Schedule->haveAllRun() &&
-              secondsSince(Start) > 3 * SearchSeconds &&
-              Clock::now() >= Options.EarliestEnd);
+      Stop = !Alive || isOver(End) ||
+             (isStalled() && (HaveAllRun || Workers.size() <= Options.Jobs) &&
+              Now > 3 * SearchSeconds && Clock::now() >= Options.EarliestEnd);
       std::this_thread::sleep_for(std::chrono::milliseconds(Stop ? 0 : 100));
-      Schedule->advance(readState(),
-                        secondsSince(std::exchange(Last, Clock::now())));
     }
     close(State);
     for (size_t I = 0; I < Workers.size(); ++I)
-      Logs[I] = Workers[I].valid() ? Workers[I].get() : "";
+      Logs[I] = Runs[I].valid() ? Runs[I].get() : "";
   }
 
   /// Runs one fuzzer, and restarts it when it dies. Returns its last output.
@@ -316,14 +326,14 @@ private:
     LibFuzzerRun Run = {Build.fuzzer(),
                         {Build.writable("corpus"), Dir.file("seeds")},
                         MaxInputBytes};
-    if (Schedule->modeOf(Index) == CampaignPrograms) {
+    if (Workers[Index].Mode == CampaignPrograms) {
       ProgramSeeds.wait();
       Run.Corpora.push_back(Dir.file("program-seeds"));
     }
     if (IsLimited)
-      Run.Runs = Work.Runs / Schedule->size() + 1;
-    Run.Seed = Work.Seed * Schedule->size() + Index;
-    Run.SeedStep = Schedule->size();
+      Run.Runs = Work.Runs / Workers.size() + 1;
+    Run.Seed = Work.Seed * Workers.size() + Index;
+    Run.SeedStep = Workers.size();
     Run.Tuning = {"-timeout=0",
                   "-close_fd_mask=3",
                   "-print_funcs=0",
@@ -399,7 +409,7 @@ private:
   const FuzzBuild::CheckSet Checks;
   FuzzBuild Build;
   Triage Faults;
-  std::optional<WorkerSchedule> Schedule;
+  std::vector<FuzzWorker> Workers;
   std::vector<SampleInput> Samples;
   /// Only the fuzzers of programs wait for the search for command lines.
   std::shared_future<void> ProgramSeeds;

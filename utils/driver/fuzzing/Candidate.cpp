@@ -4,6 +4,7 @@
 #include "driver/fuzzing/Candidate.h"
 #include "harness/api/Names.h"
 #include "harness/api/PublicInterface.h"
+#include "shared/Wildcards.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -131,7 +132,7 @@ bool isOfOtherClass(const api::Harness &H, const api::Step *Producer,
 }
 
 bool hasGuessedSize(const api::Draw &D) {
-  return api::matches(
+  return matchesAny(
       D.Initializer,
       "tv_input(*TV_GUESSED* tv_output(*TV_GUESSED* tv_zeroed(*TV_GUESSED*");
 }
@@ -155,7 +156,13 @@ public:
   std::optional<FaultCandidate> run() {
     if (!take("fault", 3))
       return std::nullopt;
-    Result.Kind = Words[1].str();
+    const StringRef Kinds[] = {
+#define FAULT(KIND, NAME, REPORTS) NAME,
+#include "runtime/fuzz/library/fault-kinds.def"
+    };
+    if (!is_contained(Kinds, Words[1]))
+      return std::nullopt;
+    Result.Kind = FaultKind(llvm::find(Kinds, Words[1]) - Kinds);
     Result.Site = Words[2].str();
     const int64_t Choice = number(3);
     while (take("step", 1)) {
@@ -172,7 +179,7 @@ public:
       return std::nullopt;
     if (Result.Doubt.empty())
       Result.Doubt = DoubtOfLastCall;
-    if (Result.Kind == "leak" && Result.FailedAllocation.empty() &&
+    if (Result.Kind == LeakFault && Result.FailedAllocation.empty() &&
         StringRef(Body).contains("callback_receive"))
       Result.Doubt = "the callback may have to free its argument";
     Result.Source = printSource(Choice);
@@ -214,10 +221,10 @@ private:
     std::string Name =
         Stem.rtrim('_').str() + "_" + utostr(++Counters[Stem.rtrim('_')]);
     // What the caller still holds is not leaked.
-    if (Result.Kind == "leak")
+    if (Result.Kind == LeakFault)
       Globals += "static " + api::declare(Spelling, "volatile " + Name) + ";\n";
     Body += "  " +
-            (Result.Kind == "leak" ? Name : api::declare(Spelling, Name)) +
+            (Result.Kind == LeakFault ? Name : api::declare(Spelling, Name)) +
             " = " + Value + ";\n";
     return Name;
   }
@@ -279,7 +286,7 @@ private:
     if (Result.ExtremeArgument.empty() && D.Field &&
         (Value < 0 || Value > 1 << 16))
       Result.ExtremeArgument = S.Name + " " + D.Name;
-    if (Result.Kind != "leak" &&
+    if (Result.Kind != LeakFault &&
         (D.IsDoubtful == api::Draw::Doubt::Always ||
          (D.IsDoubtful == api::Draw::Doubt::IfNonzero && Value)))
       (Value ? Result.Doubt : DoubtOfLastCall) = formatv(
@@ -287,7 +294,7 @@ private:
           S.Function.empty() ? "the library" : S.Function + "()", D.Name);
     // The fuzzer discards overflows of a buffer of guessed size, but a stride
     // can lead too far away for it to identify the buffer.
-    if (Result.Kind == "memory" && (Value < 0 || Value > 1) &&
+    if (Result.Kind == MemoryFault && (Value < 0 || Value > 1) &&
         api::mentions(D.Name, "*stride *pitch rowbytes linesize") &&
         any_of(S.Draws, hasGuessedSize))
       Result.Doubt = "'" + D.Name + "' may have to describe another argument";
@@ -303,7 +310,7 @@ private:
       Result.Doubt =
           "the object may be of another class than the function expects";
     // Nothing in a signature tells a copy constructor from an assignment.
-    if (Result.Kind == "leak" && Object.IsInPlace &&
+    if (Result.Kind == LeakFault && Object.IsInPlace &&
         api::mentions(S.Function, "*copy clone dup* move") &&
         api::mentions(D.Name, "dest* dst* to out* target copy new*"))
       Result.Doubt = S.Function + "() may require an object that is not in use";
@@ -333,8 +340,7 @@ private:
 
   void readStep(const api::Step &S) {
     if (!Rest.split("step ").first.contains("call\n")) {
-      while (!Rest.empty() &&
-             !api::matches(Rest.take_front(4), "step chan end*"))
+      while (!Rest.empty() && !matchesAny(Rest.take_front(4), "step chan end*"))
         Rest = Rest.split('\n').second;
       return;
     }
@@ -368,7 +374,7 @@ private:
       Result.Doubt = S.Doubt;
     for (const std::string &Statement : S.Setup) {
       Body += "  " + substitute(Statement) + ";\n";
-      if (S.Call.empty() || api::matches(Statement, "callback_feed*"))
+      if (S.Call.empty() || matchesAny(Statement, "callback_feed*"))
         Result.Calls.push_back(substitute(Statement, &Spelled::Brief));
     }
     take("call", 0);
@@ -436,13 +442,13 @@ private:
       if (StringRef(Body).contains(Name))
         Text += Definition;
     std::string Prologue;
-    if (Result.Kind == "memory")
+    if (Result.Kind == MemoryFault)
       Text += H.Interceptors;
-    if (Result.Kind == "automaton")
+    if (Result.Kind == AutomatonFault)
       Text += "\nint __transver_choose(void) { static int count; return "
               "++count == " +
               itostr(Choice) + "; }\n";
-    if (Result.Kind == "hang")
+    if (Result.Kind == HangFault)
       Prologue = "  unsigned alarm(unsigned);\n  alarm(10);\n";
     if (!Result.Entry.empty() && !IsProgram)
       Prologue += "  __attribute__((weak)) int LLVMFuzzerInitialize(int *, "
@@ -450,7 +456,7 @@ private:
                   "    LLVMFuzzerInitialize(&(int){1}, &(char **){(char "
                   "*[]){\"test\", NULL}});\n";
     // The reproducer frees nothing, but must succeed once the bug is fixed.
-    Text += Result.Kind == "leak"
+    Text += Result.Kind == LeakFault
                 ? "\nconst char *__lsan_default_options(void) { return "
                   "\"use_stacks=0:use_registers=0\"; }\n"
                 : "\nint __lsan_is_turned_off(void) { return 1; }\n";

@@ -24,12 +24,13 @@
 #define TRANSVER_DRIVER_FUZZING_CANDIDATE_H
 
 #include "harness/api/Harness.h"
+#include "runtime/fuzz/library/shared-state.h"
 #include <optional>
 
 namespace transver {
 
 struct FaultCandidate {
-  std::string Kind; ///< One of `fault_names` in runtime/fuzz/library/faults.h.
+  FaultKind Kind = MemoryFault;
   std::string Site; ///< Equal for faults at the same code address.
   /// For a call through an invalid pointer, its address in the fuzzer; otherwise 0.
   uint64_t CallAddress = 0;
@@ -59,6 +60,12 @@ struct FaultCandidate {
   /// If not empty, why the fault may be the harness's and not the library's.
   std::string Doubt;
   bool IsDoubtSpecific = true; ///< Faults with this doubt have one cause.
+
+  /// Returns true if the depth of a recursion may be that of the nesting in the input.
+  bool hasLongInput() const {
+    return Source.size() > 8192 ||
+           llvm::StringRef(Source).contains("repeated_block");
+  }
 };
 
 /// Returns nothing if \p Trace is incomplete or does not fit \p H.

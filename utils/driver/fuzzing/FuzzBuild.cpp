@@ -13,6 +13,7 @@
 #include "driver/support/Target.h"
 #include "driver/support/Terminal.h"
 #include "harness/api/Names.h"
+#include "shared/Wildcards.h"
 #include "llvm/Config/llvm-config.h"
 #include "llvm/Object/ObjectFile.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -236,8 +237,8 @@ CompilerResult FuzzBuild::compileUnbuiltTarget(size_t Unit) {
     return compileUnit(Copy, isChanged(Unit), objectOf(Unit));
   };
   CompilerResult Result = CompileWith({RequireDeclarations});
-  if (!api::matches(Result.Diagnostics,
-                    "*undeclared* *implicit-function* *unknown*type*"))
+  if (!matchesAny(Result.Diagnostics,
+                  "*undeclared* *implicit-function* *unknown*type*"))
     return Result;
   std::string Headers;
   for (const std::string &Path : L.Harness.Headers)
@@ -351,9 +352,9 @@ void FuzzBuild::separateEntryPoints() {
     std::string Renamed;
     for (const StringRef Name : Table.Defined.keys())
       // Instances of C++'s templates, and the runtimes' symbols, must stay shared.
-      if (api::matches(Name, "main LLVMFuzzer*") ||
+      if (matchesAny(Name, "main LLVMFuzzer*") ||
           (Definitions[Name] > 1 && !Tables[""].needs(Name) &&
-           !api::matches(Name, "__* DW.* _ZSt* _ZNS* _ZNKS*")))
+           !matchesAny(Name, "__* DW.* _ZSt* _ZNS* _ZNKS*")))
         Renamed += formatv("{0} {1}_{0}\n", Name, Entry);
     (void)writeWholeFile(Dir.file(Entry + ".symbols"), Renamed);
   }

@@ -15,7 +15,7 @@
 #define TRANSVER_DRIVER_FUZZING_FUZZBUILD_H
 
 #include "driver/fuzzing/Candidate.h"
-#include "driver/fuzzing/Library.h"
+#include "driver/fuzzing/CodeUnderTest.h"
 #include "driver/project/Change.h"
 #include "driver/replay/Replay.h"
 #include "driver/support/CompileCache.h"

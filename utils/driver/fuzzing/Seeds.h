@@ -12,7 +12,7 @@
 #define TRANSVER_DRIVER_FUZZING_SEEDS_H
 
 #include "driver/execution/Samples.h"
-#include "driver/fuzzing/Library.h"
+#include "driver/fuzzing/CodeUnderTest.h"
 
 namespace transver {
 

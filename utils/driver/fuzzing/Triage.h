@@ -1,10 +1,9 @@
-//===- Triage.h - Confirming and deduplicating faults -----------*- C++ -*-===//
+//===- Triage.h - Confirming faults -----------------------------*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
 // A candidate counts only if its reproducer fails in a fresh process, in the
-// project's code. Faults of one kind are one bug if they are on the same line, if
-// one execution shows both in one function, or if they follow the same free(),
-// failed allocation, extreme argument or derived object.
+// project's code. Doubts.cpp then decides between an error and a warning, and
+// Causes.h merges duplicates.
 //
 //===----------------------------------------------------------------------===//
 
@@ -40,6 +39,10 @@ struct LibraryBug {
   bool FollowsEdit = false;
   bool MayEnd = false; ///< It is a hang that is not proved to be infinite.
 
+  /// Returns true for a hang or a recursion, which is stopped at an arbitrary line.
+  bool isInterrupted() const {
+    return Trigger.Kind == HangFault || Trigger.Kind == StackFault;
+  }
   /// Returns false if the harness may have broken an unstated precondition.
   bool isCertain() const { return Trigger.Doubt.empty(); }
   bool isError() const { return isCertain() && !IsInBase; }
@@ -77,9 +80,18 @@ private:
   reproduce(const FaultCandidate &Candidate,
             const FuzzBuild::Variant &Code = {});
   void readStacks(const SanitizerReport &Fault, LibraryBug &Bug) const;
+  bool isRedundant(const FaultCandidate &Candidate) const;
+
+  // Doubts.cpp.
+  /// Returns false if \p Candidate is not even worth a warning.
+  bool doubtCalls(FaultCandidate &Candidate) const;
+  static void doubtReport(const SanitizerReport &Fault, bool IsTimeout,
+                          LibraryBug &Bug);
+  static void doubtLocation(LibraryBug &Bug);
+  /// Removes the harness's own mistakes from the faults of one reproducer.
+  void judge(std::vector<LibraryBug> &Found);
   void compareWithOwnBuild(LibraryBug &Bug);
   void compareWithBase(std::vector<LibraryBug> &Found);
-  bool isRedundant(const FaultCandidate &Candidate) const;
 
   struct Site {
     unsigned Failures = 0; ///< The reproducers that showed nothing.

@@ -117,7 +117,7 @@ static std::string describeInvariants(const CutPoint &P, const Guess &G) {
          join(Parts, "; ");
 }
 
-static void addInvariants(const CutPoint &P, const Guess &G, Answer &A) {
+static void addInvariants(const CutPoint &P, const Guess &G, EngineProof &A) {
   const auto Add = [&](std::string Value) {
     if (!Value.empty())
       A.Invariants.push_back(
@@ -131,8 +131,8 @@ static void addInvariants(const CutPoint &P, const Guess &G, Answer &A) {
     Add(transitionInvariant(P, G));
 }
 
-Answer argumentOf(const Sketch &K, const Filling &Proved) {
-  Answer A = Answer::proof();
+EngineProof argumentOf(const Sketch &K, const Filling &Proved) {
+  EngineProof A;
   A.Unproved = K.Unused;
   for (size_t I = 0; I < K.Places.size(); ++I) {
     const CutPoint &P = K.Places[I];

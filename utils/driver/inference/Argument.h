@@ -20,7 +20,7 @@ std::string sourceOf(const CutPoint &P, const Formula &F, bool Earlier = false);
 
 /// Returns the answer for a successful proof of the sketch \p K. Its notes and
 /// invariants describe the formulas in \p Proved, which CBMC has verified.
-Answer argumentOf(const Sketch &K, const Filling &Proved);
+EngineProof argumentOf(const Sketch &K, const Filling &Proved);
 
 } // namespace transver
 

@@ -31,8 +31,8 @@ bool isBounded(StringRef Program, Session &S) {
     // Leave time for the rest of the search.
     const ProcessStatus E = S.run(Command, {}, S.timeForStep(3, 0.25));
     StringRef Log = S.log();
-    const CBMCVerdict Verdict = readCBMCVerdict(E, Log);
-    if (Verdict == CBMCVerdict::None)
+    const ToolVerdict Verdict = readCBMCVerdict(E, Log);
+    if (Verdict == ToolVerdict::None)
       return false;
     // CBMC treats a function without a body as a no-op. That is sound only for
     // the verifier primitives.
@@ -43,7 +43,7 @@ bool isBounded(StringRef Program, Session &S) {
           Name.take_front(11) != "reach_error")
         return false;
     }
-    if (Verdict == CBMCVerdict::Successful)
+    if (Verdict == ToolVerdict::Successful)
       return true;
     for (StringRef Line : split(Log, '\n'))
       if (Line.contains(".overflow.") && Line.contains(": FAILURE"))
@@ -59,8 +59,8 @@ Answer runInduction(StringRef Program, Session &S) {
   // engines.
   if (!S.T.Property.ChecksLiveness &&
       (!HasSketch || (Cheap.K.Places.empty() && !S.T.Property.HasCandidates))) {
-    Answer None =
-        HasSketch ? Answer::unknown("the program has no loop") : Cheap.Failure;
+    Inconclusive None = HasSketch ? Inconclusive{"the program has no loop"}
+                                  : *Cheap.Failure.open();
     None.IsInapplicable = true;
     return None;
   }
@@ -77,7 +77,7 @@ Answer runInduction(StringRef Program, Session &S) {
         Second.run(First.isOver() && !MayBeBounded ? 0 : S.left() / 2))
       return Second.answer();
   if (MayBeBounded && isBounded(Program, S)) {
-    Answer A = Answer::proof();
+    EngineProof A;
     A.Notes.push_back("terminates: every loop has a small bound");
     return A;
   }

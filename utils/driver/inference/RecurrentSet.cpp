@@ -145,8 +145,10 @@ Answer reach(StringRef Program, Session &S, const CutPoint &P,
     return A;
   Session Own(Reached, S, S.left() / 2);
   A = cbmcEngine().run(Program, Own);
-  A.Instead = Instead;
-  A.Reason = "replay must confirm that the recurrent set is reachable";
+  if (EngineAlarm *Alarm = A.alarm()) {
+    Alarm->Instead = Instead;
+    Alarm->Doubt = "replay must confirm that the recurrent set is reachable";
+  }
   return A;
 }
 
@@ -172,7 +174,7 @@ void addSolvedSeeds(SketchOracle &Oracle, std::vector<Seed> &Seeds) {
 Answer runRecurrentSet(StringRef Program, Session &S) {
   Answer None = Answer::unknown(
       "no recurrent set was found (a set of states that a loop never leaves)");
-  None.IsInapplicable = true;
+  None.open()->IsInapplicable = true;
   SketchOracle Oracle(Program, S);
   if (!Oracle.read(S.T.Program) || !Oracle.K.Trusted.empty() ||
       S.T.Facts.HasThreads)
@@ -208,15 +210,15 @@ Answer runRecurrentSet(StringRef Program, Session &S) {
     if (Candidate Real = C; Wraps || Real.close(Oracle, Always)) {
       Real.widen(Oracle, Always);
       if (Answer A = reach(Program, S, P, Real.whole(), /*Overflows=*/false);
-          A.K == Answer::Kind::False)
+          A.alarm())
         return A;
-    } else if (None.IsInapplicable) {
+    } else if (None.open()) {
       C.widen(Oracle, UpToOverflow);
       Answer A = reach(Program, S, P, C.whole(), /*Overflows=*/true);
-      if (A.K != Answer::Kind::False)
+      if (!A.alarm())
         continue;
       None = std::move(A);
-      None.Undefined =
+      None.alarm()->Undefined =
           "termination is undefined: the loop at " + P.where() +
           " does not terminate before a signed overflow; -fwrapv defines it";
       Spare = S.left() * 3 / 4;

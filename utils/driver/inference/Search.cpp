@@ -250,7 +250,7 @@ bool Search::run(double Spare) {
 
 Answer Search::answer() const {
   if (IsProved) {
-    Answer A = argumentOf(Oracle.K, With);
+    EngineProof A = argumentOf(Oracle.K, With);
     if (AssumesWrapping)
       A.Notes.push_back(
           "assumed: a signed overflow, if there is one, wraps around");

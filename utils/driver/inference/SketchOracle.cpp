@@ -108,7 +108,7 @@ std::optional<std::vector<Path>> SketchOracle::check(const Filling &With,
   if (With.TracesIterations)
     Command.push_back("--trace");
   const ProcessStatus E = S.run(Command, {}, Seconds);
-  if (readCBMCVerdict(E, S.log()) == CBMCVerdict::None) {
+  if (readCBMCVerdict(E, S.log()) == ToolVerdict::None) {
     Failure = S.ended("cbmc", E);
     return {};
   }

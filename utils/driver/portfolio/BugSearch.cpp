@@ -73,11 +73,11 @@ private:
   /// Replays the alarm \p A on \p V, and reports the violation if it is new and,
   /// unless \p At is null, on that line. Returns it if it was reported.
   std::optional<Counterexample::Event> triage(const SearchVariant &V,
-                                              const Answer &A,
+                                              const EngineAlarm &A,
                                               const SourceLine *At = nullptr);
   /// Reports another property that the operation \p E violates: a null
   /// dereference, for example, is first detected as an invalid access.
-  void triageSameOperation(const SearchVariant &V, const Answer &A,
+  void triageSameOperation(const SearchVariant &V, const EngineAlarm &A,
                            const Counterexample::Event &E);
 
   const ProgramOptions Source;
@@ -150,21 +150,23 @@ FuzzTarget &BugSearch::target(PropertyList Properties, bool IsLight) {
 }
 
 std::optional<Counterexample::Event> BugSearch::triage(const SearchVariant &V,
-                                                       const Answer &A,
+                                                       const EngineAlarm &A,
                                                        const SourceLine *At) {
   EngineResult Result;
   Result.Producer = Fuzzer;
   Result.Reply = A;
-  Result.Reply.IsGuess |= At != nullptr;
+  Result.Reply.alarm()->IsGuess |= At != nullptr;
   Result.Seconds = elapsed();
   // A caveat counts only for the automaton that the replay identifies.
   InstrumentedProgram P = V.P;
   P.Alarms = {};
   const Clock::time_point Last = Options.End + TimeLimitScope::Grace;
   confirm(Source, P, Shared, Within, Result, Last);
-  if (Result.Reply.K != Answer::Kind::False || !Result.Run.Confirmed) {
-    if (!At && !A.IsGuess && !Result.Reply.Reason.empty())
-      Reason = Result.Reply.Reason;
+  if (!Result.Reply.alarm() || !Result.Run.Confirmed) {
+    const std::string Why =
+        Result.Reply.alarm() ? A.Doubt : Result.Reply.reason();
+    if (!At && !A.IsGuess && !Why.empty())
+      Reason = Why;
     return std::nullopt;
   }
   Counterexample::Event E = explain(Result.Run, P.Report).Events.back();
@@ -177,7 +179,7 @@ std::optional<Counterexample::Event> BugSearch::triage(const SearchVariant &V,
       !Seen.emplace(E.Automaton, E.Where.File, E.Where.Line).second)
     return std::nullopt;
   const EngineResult *Alarm = nullptr;
-  Verdict Found = decide(Result, "", "", Alarm);
+  Verdict Found = decide(Result, Caveats(), Alarm);
   Found.Property = E.Automaton;
   AlarmDetail Detail;
   if (Listener.isOpen(E.Automaton)) {
@@ -190,7 +192,8 @@ std::optional<Counterexample::Event> BugSearch::triage(const SearchVariant &V,
   return E;
 }
 
-void BugSearch::triageSameOperation(const SearchVariant &V, const Answer &A,
+void BugSearch::triageSameOperation(const SearchVariant &V,
+                                    const EngineAlarm &A,
                                     const Counterexample::Event &E) {
   // Always the same variant for one property, so that it is built only once.
   PropertyList Others;
@@ -230,16 +233,17 @@ bool BugSearch::fuzz(FuzzTarget &Target, double Seconds) {
   Session S(Target.T, Target.Dir, Own);
   const Activity Running(join(V.Properties, "+"), Fuzzer.Name,
                          S.progressFile());
-  const Answer A = Fuzzer.E->run(Fuzzer.Program, S);
-  const bool HasRun = A.Tested.Executions > Target.Tested.Executions;
-  Target.Tested = A.Tested;
-  if (A.HasTimeouts)
+  const Answer Reply = Fuzzer.E->run(Fuzzer.Program, S);
+  const bool HasRun = Reply.Tested.Executions > Target.Tested.Executions;
+  Target.Tested = Reply.Tested;
+  if (Reply.HasTimeouts)
     HasTimeouts = true;
-  if (A.K != Answer::Kind::False) {
-    Target.IsExhausted = HasRunLimit || !HasRun || A.K == Answer::Kind::Failed;
-    Target.Reason = A.Reason;
+  if (!Reply.alarm()) {
+    Target.IsExhausted = HasRunLimit || !HasRun || Reply.hasFailed();
+    Target.Reason = Reply.reason();
     return false;
   }
+  const EngineAlarm &A = *Reply.alarm();
   // A failure before main, for example, cannot be skipped.
   const std::string Place = StringRef(A.Site).split(':').first.str();
   Target.IsExhausted =

@@ -7,8 +7,8 @@
 #include "driver/portfolio/Models.h"
 #include "driver/support/Cache.h"
 #include "driver/support/Limits.h"
-#include "harness/api/Names.h"
 #include "shared/LibraryTable.h"
+#include "shared/Wildcards.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include <set>
@@ -67,7 +67,7 @@ namespace {
 
 /// Returns true if an input may be an address that a tester observed. Addresses
 /// are not reproducible across executions.
-bool guessesAddress(const Answer &A, const Task &T) {
+bool guessesAddress(const EngineAlarm &A, const Task &T) {
   return any_of(A.Inputs, [&](const Input &I) {
     uint64_t Value;
     return I.Type == "unsigned long" &&
@@ -79,9 +79,10 @@ bool guessesAddress(const Answer &A, const Task &T) {
 /// Returns true if the alarm \p A may depend on choices that a replay cannot
 /// reproduce, such as the thread schedule or which allocations fail. \p
 /// ReplayReport is the path of the plugin's report for the replayed program.
-bool dependsOnUnreplayableChoices(const Answer &A, const InstrumentedProgram &P,
+bool dependsOnUnreplayableChoices(const EngineAlarm &A,
+                                  const InstrumentedProgram &P,
                                   StringRef ReplayReport) {
-  if (!P.Granted.empty() ||
+  if (!P.AlarmAssumption.empty() ||
       (A.RanNatively && (P.T.Facts.HasThreads || guessesAddress(A, P.T))))
     return true;
   if (!P.T.Facts.HasThreads && (!P.T.Options.MallocMayFail ||
@@ -100,7 +101,7 @@ bool mayNeedStoppedClock(const Replayed &R, const InstrumentedProgram &P) {
   std::set<uint64_t> Readers;
   bool Rereads = false, HasSlept = false, MeasuresSleep = false;
   for (const Step &S : R.Steps) {
-    HasSlept |= !Readers.empty() && api::matches(S.Where.Within, "*sleep");
+    HasSlept |= !Readers.empty() && matchesAny(S.Where.Within, "*sleep");
     if (!is_contained(Library.getTraits(S.Where.Within), Trait::ReadsClock))
       continue;
     Rereads |= !Readers.insert(S.Where.Line).second;
@@ -110,28 +111,108 @@ bool mayNeedStoppedClock(const Replayed &R, const InstrumentedProgram &P) {
          (Rereads && isEndless(explain(R, P.Report), P.Report));
 }
 
+/// Returns the plugin options for a program that explains the alarm of \p F.
+std::vector<std::string> replayOptions(const EngineResult &F) {
+  std::vector<std::string> Options = {"explain=yes", "real-library=pure"};
+  // Instrument loops that read input too, although their non-termination
+  // assumes that the input repeats forever. The replay observes whether the
+  // input really does repeat.
+  if (F.Reply.alarm()->IsEndless)
+    Options.push_back("environment=repeats");
+  // These engines report only the program's inputs, so the replayed program
+  // must not read the instrumentation's choices from them.
+  if (F.Producer.capabilities().isFuzzer() ||
+      F.Producer.capabilities().OmitsChoices)
+    Options.push_back("choices=none");
+  return Options;
+}
+
+/// Replays the alarm \p A. If that refutes it, asks its engine for complete inputs and tries again.
+Replayed replayAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
+                     EngineAlarm &A, Session &S, Replay &Runner) {
+  Replayed R = Runner.run(A, A.IsGuess || A.IsUndefined);
+  acceptFaultAsViolation(P, R);
+  if (A.IsUndefined && !R.Confirmed) {
+    R = replayUnmodified(Source, P,
+                         A.EnvironmentInputs.value_or(ProgramInputs()), S);
+    acceptFaultAsViolation(P, R);
+  }
+  if (EngineAlarm Complete;
+      R.IsRefuted && A.Again &&
+      A.Again(S, Complete).Termination == ProcessStatus::How::Exited) {
+    A.Inputs = std::move(Complete.Inputs);
+    R = Runner.run(A);
+    acceptFaultAsViolation(P, R);
+  }
+  if (R.Confirmed && !R.Hang.empty())
+    explainLast(R, R.Hang, P.T.Property.TerminationName);
+  return R;
+}
+
+/// Returns why the replay \p R may show only what a stub or a scheduler was free to choose, or an empty string.
+std::string doubtAboutEnvironment(const InstrumentedProgram &P,
+                                  const EngineAlarm &A, const Replayed &R,
+                                  Replay &Runner) {
+  const auto Stub =
+      find_if(R.Steps, [](const Step &S) { return S.Where.IsAssumed; });
+  if (Stub != R.Steps.end() &&
+      !(R.Confirmed &&
+        is_contained(P.T.Linked.PointerStubs, Stub->Where.Within) &&
+        Runner.isIndependentOfStubs(A, R.Steps.back().Where)))
+    return "no definition is available for '" + Stub->Where.Within +
+           "', called at " + Stub->Where.File + ":" +
+           std::to_string(Stub->Where.Line);
+  if (!R.Confirmed && !P.T.Linked.Stubs.empty())
+    return "no definition is available for '" + P.T.Linked.Stubs[0] +
+           "', and " + R.Reason;
+  if (!R.Hang.empty() && (P.T.Facts.HasThreads || !P.T.Linked.Stubs.empty()))
+    return "the execution may be infinite only if the scheduler or an "
+           "undefined function repeats one choice forever";
+  return "";
+}
+
+/// Returns why the violation that \p R has reached may not count, or an empty string.
+std::string doubtAboutViolation(const InstrumentedProgram &P,
+                                const EngineAlarm &A, const Replayed &R) {
+  if (P.AlarmAssumption.empty() && mayNeedStoppedClock(R, P))
+    return "the execution may need a clock that stands still";
+  // A non-terminating execution must be free of undefined behavior. Other
+  // violations stand even after an overflow.
+  const PropertyTraits &Property = P.T.Property;
+  if (!R.Overflow.empty() &&
+      (A.IsEndless ||
+       (Property.OverflowMayDiverge &&
+        (Property.ChecksOnlyTermination || !Property.ChecksTermination ||
+         isEndless(explain(R, P.Report), P.Report)))))
+    return "the execution depends on undefined signed overflow: " + R.Overflow;
+  return "";
+}
+
+/// Returns why the alarm \p A falls with its failed replay \p R. Returns an empty string if the replay is inconclusive.
+std::string doubtAboutUnconfirmed(const InstrumentedProgram &P,
+                                  const EngineAlarm &A, const Replayed &R,
+                                  StringRef ReplayReport) {
+  if (!A.Doubt.empty())
+    return A.Doubt + ", and " + R.Reason;
+  if (R.IsIncomplete ||
+      (R.IsRefuted && !dependsOnUnreplayableChoices(A, P, ReplayReport)))
+    return R.Reason;
+  if (R.IsRefuted && !A.RanNatively && !P.T.Facts.WaitFunction.empty())
+    return "the engine may assume that '" + P.T.Facts.WaitFunction +
+           "' returns without blocking, and " + R.Reason;
+  return "";
+}
+
 } // namespace
 
 void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
              const TemporaryDirectory &Dir, const Limits &Within,
              EngineResult &F, Clock::time_point Last) {
-  Answer &A = F.Reply;
-  if (A.K != Answer::Kind::False || !P.Alarms.Refusal.empty())
+  if (!F.Reply.alarm() || !P.Alarms.Refusal.empty())
     return;
-  Limits Urgent = Within.takePrecedence();
-  // Build a variant of the program that explains its violation.
-  Task Telling = P.T;
-  std::vector<std::string> PluginArgs = {"explain=yes", "library=computes"};
-  // Instrument loops that read input too, although their non-termination
-  // assumes that the input repeats forever. The replay observes whether the
-  // input really does repeat.
-  if (A.IsEndless)
-    PluginArgs.push_back("environment=repeats");
-  // These engines report only the program's inputs, so the replayed program
-  // must not read the instrumentation's choices from them.
-  if (F.Producer.capabilities().isFuzzer() ||
-      F.Producer.capabilities().OmitsChoices)
-    PluginArgs.push_back("choices=none");
+  EngineAlarm &A = *F.Reply.alarm();
+  Limits ReplayLimits = Within.takePrecedence();
+  std::vector<std::string> PluginArgs = replayOptions(F);
   // An engine's later alarms reuse the files of the same variant.
   const InstrumentedProgram Variant = withOptions(P, A.Instead);
   const std::string Own = Dir.file("replay-" + CacheKey(F.Producer.Name)
@@ -139,87 +220,39 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
                                                    .addAll(PluginArgs)
                                                    .str()
                                                    .substr(0, 16)),
-                    Program = Own + "/program-that-tells.c",
-                    Report = Program + ".json";
+                    Program = Own + "/explaining.c", Report = Program + ".json";
   (void)sys::fs::create_directory(Own);
   if (P.T.Facts.HasThreads || P.T.Options.MallocMayFail)
     PluginArgs.push_back("report=" + Report);
+  Task ReplayTask = P.T;
   if (sys::fs::exists(Program) ||
       transformAgain(Source.within({Last, 0, Within.Stop}), Variant, PluginArgs,
                      Program))
-    Telling.Program = Program;
+    ReplayTask.Program = Program;
   // Allow a few extra seconds to replay an alarm that arrives near the
   // deadline.
-  Urgent.Deadline = std::min(std::max(Within.Deadline, after(5)), Last);
-  Urgent.Memory = 0;
-  Session S(Telling, Own, Urgent);
-  Replay Run(S);
-  Replayed &R = F.Run = Run.run(A, A.IsGuess || A.IsUndefined);
-  acceptFaultAsViolation(P, R);
-  if (A.IsUndefined && !R.Confirmed) {
-    R = replayUnmodified(Source, P,
-                         A.EnvironmentInputs.value_or(ProgramInputs()), S);
-    acceptFaultAsViolation(P, R);
-  }
-  if (Answer Truer;
-      R.IsRefuted && A.Again &&
-      A.Again(S, Truer).Termination == ProcessStatus::How::Exited) {
-    A.Inputs = std::move(Truer.Inputs);
-    R = Run.run(A);
-    acceptFaultAsViolation(P, R);
-  }
-  if (R.Confirmed && !R.Hang.empty())
-    explainLast(R, R.Hang, P.T.Property.TerminationName);
+  ReplayLimits.Deadline = std::min(std::max(Within.Deadline, after(5)), Last);
+  ReplayLimits.Memory = 0;
+  Session S(ReplayTask, Own, ReplayLimits);
+  Replay Runner(S);
+  const Replayed &R = F.Run = replayAlarm(Source, P, A, S, Runner);
   if (!A.Undefined.empty()) {
-    A.K = Answer::Kind::Unknown;
-    A.Reason = A.Undefined;
+    Inconclusive Why{A.Undefined};
+    Why.IsUndefined = true;
+    F.Reply = std::move(Why);
     return;
   }
-  std::string Caveat;
-  const auto Assumed =
-      find_if(R.Steps, [](const Step &S) { return S.Where.IsAssumed; });
-  if (!R.Confirmed && S.left() <= 0) {
-    Caveat = "the time limit was reached before the counterexample was "
-             "replayed; a larger --timelimit may help";
-  } else if (Assumed != R.Steps.end() &&
-             !(R.Confirmed &&
-               is_contained(P.T.Linked.PointerStubs, Assumed->Where.Within) &&
-               Run.isIndependentOfStubs(A, R.Steps.back().Where))) {
-    Caveat = "no definition is available for '" + Assumed->Where.Within +
-             "', called at " + Assumed->Where.File + ":" +
-             std::to_string(Assumed->Where.Line);
-  } else if (!R.Confirmed && !P.T.Linked.Stubs.empty()) {
-    Caveat = "no definition is available for '" + P.T.Linked.Stubs[0] +
-             "', and " + R.Reason;
-  } else if (!R.Hang.empty() &&
-             (P.T.Facts.HasThreads || !P.T.Linked.Stubs.empty())) {
-    Caveat = "the execution may be infinite only if the scheduler or an "
-             "undefined function repeats one choice forever";
-  } else if (R.Confirmed && P.Granted.empty() && mayNeedStoppedClock(R, P)) {
-    Caveat = "the execution may need a clock that stands still";
-  } else if (R.Confirmed) {
-    // A non-terminating execution must be free of undefined behavior. Other
-    // violations stand even after an overflow.
-    if (!R.Overflow.empty() &&
-        (A.IsEndless || (P.T.Property.OverflowMayDiverge &&
-                         (P.T.Property.ChecksOnlyTermination ||
-                          !P.T.Property.ChecksTermination ||
-                          isEndless(explain(R, P.Report), P.Report)))))
-      Caveat =
-          "the execution depends on undefined signed overflow: " + R.Overflow;
-  } else if (!A.Reason.empty()) {
-    Caveat = A.Reason + ", and " + R.Reason;
-  } else if (R.IsIncomplete) {
-    Caveat = R.Reason;
-  } else if (R.IsRefuted && !dependsOnUnreplayableChoices(A, P, Report)) {
-    Caveat = R.Reason;
-  } else if (R.IsRefuted && !A.RanNatively && !P.T.Facts.WaitFunction.empty()) {
-    Caveat = "the engine may assume that '" + P.T.Facts.WaitFunction +
-             "' returns without blocking, and " + R.Reason;
-  }
-  if (!Caveat.empty())
-    A = Answer::unknown("reports a violation that may be a false alarm: " +
-                        Caveat);
+  std::string Doubt =
+      !R.Confirmed && S.left() <= 0
+          ? "the time limit was reached before the counterexample was "
+            "replayed; a larger --timelimit may help"
+          : doubtAboutEnvironment(P, A, R, Runner);
+  if (Doubt.empty())
+    Doubt = R.Confirmed ? doubtAboutViolation(P, A, R)
+                        : doubtAboutUnconfirmed(P, A, R, Report);
+  if (!Doubt.empty())
+    F.Reply = Answer::unknown(
+        "reports a violation that may be a false alarm: " + Doubt);
 }
 
 } // namespace transver

@@ -26,7 +26,7 @@ bool coversUnmodifiedProgram(const ProgramOptions &Source,
   const StringRef Restrictions[] = {"model-file", "function"};
   return !Source.HasEntry && !isCrossCompiled(Source.ClangFlags) &&
          !P.T.Facts.IsVerificationTask && P.T.Linked.Stubs.empty() &&
-         !is_contained(Source.Files, "-") &&
+
          none_of(P.PluginArgs, [&](StringRef Option) {
            return excludesExecutions(Option) ||
                   is_contained(Restrictions, Option.split('=').first);
@@ -104,13 +104,17 @@ Verdict sanitizerVerdict(const std::string &Property, StringRef Fault,
 bool mayBeSuppressed(StringRef Property, StringRef File,
                      const InstrumentedProgram &P) {
   const auto Suppresses = [&](StringRef Rule) {
-    if (!Rule.consume_front("ignore"))
+    if (!Rule.consume_front("ignore") || Rule.take_front() == "-")
       return false;
     SmallVector<StringRef> Words;
-    SplitString(Rule.take_front(Rule.find_first_of(",*\n")), Words, "= \t\r");
-    return Words.empty() || Words[0] == "in" || is_contained(Words, Property);
+    SplitString(Rule.take_front(Rule.find_first_of(",*\n.:;(")), Words,
+                "= \t\r");
+    return Words.empty() || Words[0] == "in" ||
+           any_of(Words, [&](StringRef Word) {
+             return Word.equals_insensitive(Property);
+           });
   };
-  const std::string Text = readRegularFile(realPath(File));
+  const std::string Text = StringRef(readRegularFile(realPath(File))).lower();
   for (StringRef Rest = Text; !Rest.empty();)
     if (Suppresses(Rest = Rest.split("transver:").second.ltrim()))
       return true;
@@ -193,7 +197,7 @@ void testLongInputs(const ProgramOptions &Source, const InstrumentedProgram &P,
                     const Limits &Within, function_ref<bool(StringRef)> IsOpen,
                     function_ref<void(Verdict)> Report) {
   TemporaryDirectory Dir;
-  if (!coversUnmodifiedProgram(Source, P) || countIgnored(P.Report) ||
+  if (!coversUnmodifiedProgram(Source, P) || !ignoredLines(P.Report).empty() ||
       Dir.create())
     return;
   Session S(P.T, Dir.path(), Within);
@@ -237,7 +241,7 @@ std::optional<Verdict> crossCheck(const ProgramOptions &Source,
     return is_contained(Proved, A->Name) && nativeOf(*A, "clang");
   };
   TemporaryDirectory Dir;
-  if (!coversUnmodifiedProgram(Source, P) || countIgnored(P.Report) ||
+  if (!coversUnmodifiedProgram(Source, P) || !ignoredLines(P.Report).empty() ||
       none_of(checkedAutomata(P), IsObservable) || !getSandboxError().empty() ||
       Dir.create())
     return std::nullopt;

@@ -14,7 +14,7 @@ using namespace llvm;
 namespace transver {
 
 void withRealLibrary(std::vector<std::string> &PluginArgs) {
-  PluginArgs.push_back("library=real");
+  PluginArgs.push_back("real-library=all");
   PluginArgs.push_back("other-blocks=some");
 }
 
@@ -54,6 +54,7 @@ static void addStubAssumptions(const ProgramOptions &Source,
   if (Names.empty() || !Source.IsStrict)
     return;
   V.FoundNoViolation = false;
+  V.Proofs.clear();
   V.IsAssumed = true;
   if (V.S == IsTrue) {
     V.S = IsUnknown;
@@ -82,15 +83,8 @@ void addAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
 }
 
 void rejectIncompleteProof(const reported::LinkedCode &Linked, Verdict &V) {
-  if (Linked.HarnessLimits.empty())
-    return;
-  // An incomplete harness also invalidates the proofs of individual properties.
-  V.FoundNoViolation = false;
-  if (V.S != IsTrue)
-    return;
-  V.S = IsUnknown;
-  V.Notes = {V.Engine + " finds no violation, but that is not a proof: " +
-             Linked.HarnessLimits.front()};
+  if (!Linked.HarnessLimits.empty())
+    V.withdrawProofs(Linked.HarnessLimits.front());
 }
 
 } // namespace transver

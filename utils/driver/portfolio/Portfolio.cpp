@@ -8,6 +8,7 @@
 #include "driver/portfolio/CrossCheck.h"
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Scheduler.h"
+#include "driver/portfolio/TimePolicy.h"
 #include "driver/portfolio/Vacuity.h"
 #include "driver/replay/Reproducer.h"
 #include "llvm/ADT/STLExtras.h"
@@ -33,10 +34,10 @@ bool isBadCall(const Replayed &R) {
 /// missed, and an alarm if \p P may have false alarms.
 void weaken(Answer &A, const InstrumentedProgram &P,
             const std::string &NoProof) {
-  if (A.K == Answer::Kind::True && !A.IsUnconditional && !NoProof.empty())
+  if (A.proof() && !A.proof()->IsUnconditional && !NoProof.empty())
     A = Answer::unknown("finds no violation, but that is not a proof: " +
                         NoProof);
-  else if (A.K == Answer::Kind::False && !P.Alarms.Refusal.empty())
+  else if (A.alarm() && !P.Alarms.Refusal.empty())
     A = Answer::unknown("reports a violation that may be a false alarm: " +
                         P.Alarms.Refusal);
 }
@@ -207,7 +208,7 @@ void Query::giveHeadStart() {
     return;
   for (EngineInstance &E : Engines)
     if (!IsCheapest(E) && E.capabilities().Scheduling != Priority::Early)
-      E.Delay = std::min(Fuzzes ? 0.8 : 0.25, secondsLeft(Within) / 10);
+      E.Delay = headStartSeconds(secondsLeft(Within), Fuzzes);
 }
 
 void Query::replay(EngineResult &Result, const Limits &Own) {
@@ -215,13 +216,15 @@ void Query::replay(EngineResult &Result, const Limits &Own) {
     return;
   // Engines often find the same violation, and one replay is faster alone.
   std::unique_lock<std::timed_mutex> Turn(Replaying, std::defer_lock);
-  if (Result.Reply.K == Answer::Kind::False)
+  if (Result.Reply.alarm())
     (void)Turn.try_lock_for(
         std::chrono::duration<double>(std::min(1.0, secondsLeft(Own) / 2)));
   const InstrumentedProgram &Program = programFor(Result.Producer);
   std::future<void> Building;
   // A program that reads nondeterministic values has no reproducer.
-  if (Turn && (isDrivenByInput(P.T) || Result.Reply.Inputs.empty()) &&
+  if (Turn &&
+      (isDrivenByInput(P.T) ||
+       (Result.Reply.alarm() && Result.Reply.alarm()->Inputs.empty())) &&
       !Source.HasEntry)
     Building = std::async(std::launch::async, [&] {
       Session S(Program.T, reproducerDirectory(Dir),
@@ -261,7 +264,7 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
     A = Answer::failed(toString(std::move(Failure)));
   if (std::string Mismatch = E.checkDataModel(T); !Mismatch.empty())
     A = Answer::unknown(Mismatch);
-  else if (A.K != Answer::Kind::Failed)
+  else if (!A.hasFailed())
     A = E.run(Instance.Program, S);
   else if (S.left() <= 0)
     A = S.ended(Instance.Name, {ProcessStatus::How::TimedOut, 0, {}});
@@ -269,7 +272,7 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
   if (!E.capabilities().IsTester && S.left() <= 0)
     IsOutOfTime = true;
   Result.NoProof = T.Prepared.NoProof;
-  if (A.IsUnconditional)
+  if (A.proof() && A.proof()->IsUnconditional)
     Result.NoProof = "";
   for (const reported::Automaton *Each : checkedAutomata(P)) {
     if (Each->Unprovable.empty())
@@ -277,13 +280,13 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
     Result.NoProof = Each->Unprovable;
     erase_if(A.Proved, [&](StringRef Name) { return Name == Each->Name; });
   }
-  if (A.K == Answer::Kind::False && A.Reason.empty())
-    A.Reason = T.Prepared.NoAlarm;
+  if (A.alarm())
+    A.alarm()->doubt(T.Prepared.NoAlarm);
   A = unlessSkipped(std::move(A), E, S);
-  if (Instance.IsForProof && A.K == Answer::Kind::False)
+  if (Instance.IsForProof && A.alarm())
     A = Answer::unknown(
         "the log of memory writes used to compare states may overflow");
-  bool IsUndefined = A.IsUndefined;
+  bool IsUndefined = A.alarm() && A.alarm()->IsUndefined;
   replay(Result, Own);
 
   // A fault that violates no checked property must not hide one that does, so
@@ -304,9 +307,9 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
     Retry.Run = {};
     Retry.Reply = E.run(Instance.Program, Again);
     Retry.Seconds = elapsed();
-    IsUndefined = Retry.Reply.IsUndefined;
+    IsUndefined = Retry.Reply.alarm() && Retry.Reply.alarm()->IsUndefined;
     replay(Retry, Own);
-    if (Retry.Reply.K == Answer::Kind::False)
+    if (Retry.Reply.alarm())
       return Retry;
   }
   return Result;
@@ -317,9 +320,9 @@ bool Query::isDecisive(const EngineResult &Result) {
       (IsRepeated && Result.Producer.capabilities().Proves &&
        --ProversLeft == 0))
     return true;
-  if (Result.Reply.K == Answer::Kind::False)
+  if (Result.Reply.alarm())
     return P.Alarms.Refusal.empty();
-  if (Result.Reply.K != Answer::Kind::True)
+  if (!Result.Reply.proof())
     return false;
   (Result.Producer.IsNative ? NativeChecksPass : WovenChecksPass) = true;
   return (WovenChecksPass && NativeChecksPass) ||
@@ -330,7 +333,7 @@ bool Query::isDecisive(const EngineResult &Result) {
 
 void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
   const EngineResult *Alarm = nullptr;
-  V = decide(Results, P.Alarms.Refusal, P.Proofs.Refusal, Alarm);
+  V = decide(Results, Caveats(P), Alarm);
   V.Property = Property;
   V.IsOutOfTime = IsOutOfTime;
   if (V.S != IsTrue && V.S != IsFalse && stopSignal()) {
@@ -339,7 +342,6 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
   }
   if (V.S == IsUnknown && !getSandboxError().empty())
     V.Notes.push_back(getSandboxError());
-  V.FoundNoViolation = WovenChecksPass;
   if (V.S == IsTrue && P.T.Property.ChecksOnlyTermination &&
       V.Proof.Notes.empty())
     V.Notes.push_back("terminates: no execution repeats a state");
@@ -353,9 +355,9 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
   if (V.S == IsTrue || V.Run.Confirmed)
     return;
   for (const EngineResult &Result : Results)
-    if (V.S == IsUnknown && !Result.Reply.Undefined.empty() &&
-        Result.Run.Confirmed) {
-      V.Notes = {Result.Reply.Undefined};
+    if (V.S == IsUnknown && Result.Reply.open() &&
+        Result.Reply.open()->IsUndefined && Result.Run.Confirmed) {
+      V.Notes = {Result.Reply.reason()};
       V.Alarm = explain(Result.Run, P.Report);
     }
   // Prefer a replay in which the entry function's arguments caused undefined
@@ -409,7 +411,7 @@ int Query::solve(Verdict &V) {
       runEngines(Engines, *this, Within, systemClock());
   // A contradiction would give "unknown", and leave the first proof standing.
   if (IsRepeated && any_of(Results, [](const EngineResult &R) {
-        return R.Reply.K == Answer::Kind::False && R.Run.Confirmed;
+        return R.Reply.alarm() && R.Run.Confirmed;
       }))
     erase_if(Results, [](const EngineResult &R) { return !R.Run.Confirmed; });
   conclude(Results, V);
@@ -423,10 +425,10 @@ Answer Query::solveSubquery() {
   const std::vector<EngineResult> Results =
       runEngines(Engines, *this, Within, systemClock());
   const EngineResult *Alarm = nullptr;
-  const Verdict V = decide(Results, P.Alarms.Refusal, P.Proofs.Refusal, Alarm);
+  const Verdict V = decide(Results, Caveats(P), Alarm);
   if (Alarm)
     return Alarm->Reply;
-  return V.S == IsTrue ? Answer::proof()
+  return V.S == IsTrue ? Answer(EngineProof())
                        : Answer::unknown(join(V.noteTexts(), "; "));
 }
 
@@ -440,7 +442,7 @@ Answer runSubquery(const ProgramOptions &Source, const CheckOptions &Options,
   if (Dir.create() || prepare(Source, Options.Limits.MallocMayFail, Dir, P))
     return Answer::failed("cannot transform the derived program");
   if (holdsTrivially(P.Report))
-    return Answer::proof();
+    return EngineProof();
   return Query(Source, Options, Within, Dir, P).solveSubquery();
 }
 
@@ -466,11 +468,12 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
                              Options.Limits.MallocMayFail, Dir, P))
       return unknownIfLate(Status, Preparing, V);
   }
-  const unsigned Ignored = countIgnored(P.Report);
+  const std::vector<unsigned> Ignored = ignoredLines(P.Report);
   auto Annotate = make_scope_exit([&] {
     V.Sites = collectCheckSites(P);
-    if (Ignored && V.S != IsFalse)
-      V.Notes.push_back(ignoredText(Ignored));
+    V.IgnoredLines = Ignored;
+    if (!Ignored.empty() && V.S != IsFalse)
+      V.Notes.push_back(ignoredText(Ignored.size()));
   });
   if (!holdsTrivially(P.Report) || Options.RequiresEngine)
     return Query(Source, Options, Within, Dir, P).solve(V);

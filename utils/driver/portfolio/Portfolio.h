@@ -10,7 +10,7 @@
 #ifndef TRANSVER_DRIVER_PORTFOLIO_PORTFOLIO_H
 #define TRANSVER_DRIVER_PORTFOLIO_PORTFOLIO_H
 
-#include "driver/portfolio/Verdict.h"
+#include "driver/portfolio/DescribeAlarm.h"
 #include "driver/support/Limits.h"
 
 namespace transver {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/portfolio/SecondOpinion.h"
+#include "driver/portfolio/TimePolicy.h"
 #include "llvm/ADT/MapVector.h"
 
 using namespace llvm;
@@ -21,6 +22,17 @@ namespace {
 
 bool analyzesSource(const Engine *E) {
   return E && E->capabilities().Input == InputKind::Source;
+}
+
+/// Returns the engines that prove \p Property in \p V, or the whole query.
+std::vector<const Engine *> proversOf(const Verdict &V, StringRef Property) {
+  std::vector<const Engine *> Provers;
+  for (const auto &[Name, Prover] : V.Proofs)
+    if (Name == Property)
+      Provers.push_back(Prover);
+  if (V.S == IsTrue && V.DecidedBy)
+    Provers.push_back(V.DecidedBy);
+  return Provers;
 }
 
 class OpinionSeeker {
@@ -120,15 +132,9 @@ void OpinionSeeker::ask(const ProofList &Proofs, InstrumentedProgram &P,
       V.Property = Proof->Property;
       return OnRefutation(std::move(V), P, Dir);
     }
-    const Engine *Second =
-        is_contained(V.Proved, Name) ? V.ProvedBy
-        : V.S == IsTrue              ? V.DecidedBy
-        : V.FoundNoViolation && !Name.empty() &&
-                soundnessClaim(P.Report, Name).Refusal.empty()
-            ? V.PassedBy
-            : nullptr;
-    if (Second && canConfirm(*Second, *Proof, P))
-      Proof->setSecondProver(Second->name().str(), /*IsRequired=*/false);
+    for (const Engine *Second : proversOf(V, Name))
+      if (!Proof->SecondProver && canConfirm(*Second, *Proof, P))
+        Proof->setSecondProver(Second->name().str(), /*IsRequired=*/false);
   }
 }
 
@@ -161,15 +167,17 @@ void OpinionSeeker::askOnInstrumented(const ProofList &Proofs, double Seconds) {
 void OpinionSeeker::run(MutableArrayRef<Verdict> Proofs) {
   ProofList Open;
   // The first query may already have had a second proof.
-  for (Verdict &Proof : Proofs)
+  for (Verdict &Proof : Proofs) {
     if (analyzesSource(Proof.DecidedBy) &&
         holdsTrivially(Proved.Report, automataOf(Proof)))
       Proof.setSecondProver(StaticAnalysis, /*IsRequired=*/false);
-    else if (is_contained(Proof.Proved, Proof.Property) &&
-             areIndependent(Proof.DecidedBy, *Proof.ProvedBy))
-      Proof.setSecondProver(Proof.ProvedBy->name().str(), /*IsRequired=*/false);
-    else
+    for (const auto &[Property, Second] : Proof.Proofs)
+      if (!Proof.SecondProver && Property == Proof.Property &&
+          analyzesSource(Second) && areIndependent(Proof.DecidedBy, *Second))
+        Proof.setSecondProver(Second->name().str(), /*IsRequired=*/false);
+    if (!Proof.SecondProver)
       Open.push_back(&Proof);
+  }
   InstrumentedProgram P = Proved;
   if (TemporaryDirectory Dir; !Source.HasEntry && !Dir.create())
     ask(Open, P, Dir, /*OnSource=*/true,

@@ -1,9 +1,7 @@
 //===- SecondOpinion.h - Confirming a proof with another prover -*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// If the first proof wins, the bugs of all provers add up. A proof that two
-// independent provers agree on is wrong only if both have a bug on that
-// program.
+// If the first proof wins, the bugs of all provers add up. A second prover with another core removes the bugs of the first one's core, but not those of the code that both use.
 //
 //     first proof            may be confirmed by
 //     shapes                 static analysis, CBMC, execution
@@ -11,9 +9,7 @@
 //     an engine with CBMC    shapes, execution
 //     execution              shapes, CBMC
 //
-// All provers share Clang, and all but `shapes` share the instrumentation. If
-// the first one used it, the second gets it without the value analysis, and
-// counts only if that leaves it something to check.
+// The user's `--engine-command` counts as an engine with CBMC. All provers share Clang, the linking of library models, the description of the C library and the caveats (weave/Caveats.h). All but `shapes` also share the instrumentation. If the first one used it, the second gets it without the value analysis, and counts only if that leaves it something to check.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,10 +20,7 @@
 
 namespace transver {
 
-/// The time for all second opinions on a program, unless they are required.
-constexpr double SecondOpinionSeconds = 2;
-
-/// Returns true if \p Second shares no component with \p First. Null stands for
+/// Returns true if \p Second shares no SharedComponent with \p First. Null stands for
 /// the static analyses.
 bool areIndependent(const Engine *First, const Engine &Second);
 

@@ -72,7 +72,7 @@ private:
                 .split(("statements in the " + Of + ": ").str())
                 .second.consumeInteger(10, Count);
   }
-  Answer completeInputs(Criterion C, const Answer &OfSlice);
+  Answer completeInputs(Criterion C, const EngineAlarm &OfSlice);
 
   Session &S;
   const std::string Input = S.file("input.i"); ///< The program to slice.
@@ -129,7 +129,7 @@ Answer SliceSearch::verify(Criterion C) {
   return runSubquery(optionsFor(pathOf(C)).within(Within), Options, Within);
 }
 
-Answer SliceSearch::completeInputs(Criterion C, const Answer &OfSlice) {
+Answer SliceSearch::completeInputs(Criterion C, const EngineAlarm &OfSlice) {
   Task Guide = S.T;
   Guide.Program = S.file("guide.c");
   if (!runSlicer(C, "guide", Guide.Program))
@@ -138,9 +138,9 @@ Answer SliceSearch::completeInputs(Criterion C, const Answer &OfSlice) {
   const Replayed Run = Replay(Own).run(OfSlice);
   if (!Run.Confirmed)
     return Answer::unknown("a slice has a violation, but " + Run.Reason);
-  Answer A = Answer::alarm();
+  EngineAlarm A;
   A.HasInputs = true;
-  A.Reason = "it was found in a slice";
+  A.Doubt = "it was found in a slice";
   for (const Step &Each : Run.Steps)
     if (!Each.isViolation())
       A.Inputs.push_back(Each.Given);
@@ -160,24 +160,22 @@ Answer SliceSearch::decide(Criterion C) {
       continue;
     if (*Size <= UsefulShare * ProgramSize) {
       A = verify(C);
-      if (A.K == Answer::Kind::True) {
+      if (A.proof()) {
         ++Proofs;
         LargestProved = std::max(LargestProved, *Size);
         return A;
       }
-      if (A.K == Answer::Kind::False && C.isExact())
-        return completeInputs(C, A);
-      if (std::exchange(A, Answer::unknown("no slice was proved")).K ==
-          Answer::Kind::False)
+      if (A.alarm() && C.isExact())
+        return completeInputs(C, *A.alarm());
+      if (std::exchange(A, Answer::unknown("no slice was proved")).alarm())
         continue;
     }
     if (!isWorthSplitting(C, *Size))
       continue;
-    if (A = decide(C.half(0)); A.K == Answer::Kind::False ||
-                               (A.K != Answer::Kind::True && !C.isExact()))
+    if (A = decide(C.half(0)); A.alarm() || (!A.proof() && !C.isExact()))
       return A;
     const Answer Second = decide(C.half(1));
-    return Second.K == Answer::Kind::True ? A : Second;
+    return Second.proof() ? A : Second;
   }
   return A;
 }
@@ -206,18 +204,19 @@ Answer SliceSearch::run(bool IsExact) {
   if (!IsExact && !NoProof.empty())
     return Answer::unknown(NoProof);
   Answer A = decide({1, 1, IsExact ? ExactLevel : 0});
-  if (A.K != Answer::Kind::True)
+  if (!A.proof())
     return A;
   if (!NoProof.empty())
     return Answer::unknown("finds no violation, but that is not a proof: " +
                            NoProof);
-  A.Notes = {
+  A.proof()->Notes = {
       formatv("in {0} of at most {1} of {2} statements",
               Proofs == 1 ? "a slice" : std::to_string(Proofs) + " slices",
               LargestProved, ProgramSize)};
   if (S.T.Facts.HasAssembly)
-    A.Notes.push_back("assuming that assembly code changes only its operands "
-                      "and memory whose address is taken");
+    A.proof()->Notes.push_back(
+        "assuming that assembly code changes only its operands "
+        "and memory whose address is taken");
   return A;
 }
 
@@ -275,7 +274,7 @@ public:
     Answer A = SliceSearch(S).run(/*IsExact=*/false);
     if (!isDefinite(A))
       A = SliceSearch(S).run(/*IsExact=*/true);
-    A.IsMinorReason = true;
+    A.setMinor();
     return A;
   }
 };

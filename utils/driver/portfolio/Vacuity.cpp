@@ -14,8 +14,7 @@ using namespace llvm;
 
 namespace transver {
 
-// An automaton that reports every program exit as an error. The checked
-// property is already proved, so no other violation is possible.
+// An automaton that reports every program exit as an error.
 static const char RunEnds[] = "INSTRUMENTATION AUTOMATON RunEnds\n"
                               "INITIAL STATE Run;\n"
                               "STATE USEFIRST Run :\n"
@@ -56,7 +55,7 @@ static bool provesNoExit(const ProgramOptions &Source,
     if (const auto Left = readReport(Report).Unlowered; !Left || !Left->empty())
       return false;
   Session S(T, Own, Limits{after(Seconds), 0, nullptr, 0});
-  return cbmcEngine().run(Program, S).K == Answer::Kind::True;
+  return cbmcEngine().run(Program, S).proof();
 }
 
 bool alwaysViolates(const ProgramOptions &Source, const InstrumentedProgram &P,
@@ -88,20 +87,17 @@ void rejectVacuousProof(const ProgramOptions &Source,
   // Skip the vacuity check with --entry, because check/Preconditions.cpp
   // makes its own. Also skip it for a residual program, which may legitimately
   // have no executions.
-  if (V.S != IsTrue || !P.T.Facts.HasAssumptions || Source.HasEntry ||
-      any_of(P.PluginArgs, excludesExecutions))
+  if (!V.provesAnything() || V.S == IsFalse || !P.T.Facts.HasAssumptions ||
+      Source.HasEntry || any_of(P.PluginArgs, excludesExecutions))
     return;
   // The test is often inconclusive, but the time limit must not prevent it.
   const bool HasTime = secondsLeft() > 1,
              IsVacuous = provesNoExit(Source, P, Dir, {});
   if (!IsVacuous && !stopSignal() && (HasTime || secondsLeft() > 0))
     return;
-  V.S = IsUnknown;
-  V.FoundNoViolation = false;
-  V.Notes = {V.Engine + " finds no violation, but that is not a proof: " +
-             (IsVacuous
-                  ? "no execution satisfies the program's assumptions"
-                  : "there was no time to test the program's assumptions")};
+  V.withdrawProofs(IsVacuous
+                       ? "no execution satisfies the program's assumptions"
+                       : "there was no time to test the program's assumptions");
 }
 
 } // namespace transver

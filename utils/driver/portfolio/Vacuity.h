@@ -14,7 +14,7 @@
 
 namespace transver {
 
-/// Changes the proof \p V to "unknown" if no execution satisfies the program's
+/// Withdraws the proofs of \p V if no execution satisfies the program's
 /// assumptions.
 void rejectVacuousProof(const ProgramOptions &Source,
                         const InstrumentedProgram &P,

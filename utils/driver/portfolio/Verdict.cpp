@@ -3,17 +3,10 @@
 
 #include "driver/portfolio/Verdict.h"
 #include "automaton/Liveness.h"
-#include "driver/adapters/Native.h"
 #include "driver/portfolio/Models.h"
-#include "driver/replay/Reproducer.h"
-#include "driver/replay/Trace.h"
 #include "driver/support/Limits.h"
-#include "driver/support/Target.h"
-#include "harness/api/Names.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/raw_ostream.h"
 
 using namespace llvm;
 
@@ -29,262 +22,181 @@ bool isEndless(const Counterexample &C, const reported::Report &Report) {
   });
 }
 
-static ViolationKinds classifyViolation(const Verdict &V,
-                                        const InstrumentedProgram &P) {
-  const auto MayBe = [&](StringRef Fault) {
-    const std::string Name = automatonForFault(Fault, P);
-    return !Name.empty() &&
-           (V.violatedAutomaton().empty() || V.violatedAutomaton() == Name);
-  };
-  return {MayBe("leaked"), isEndless(V.Alarm, P.Report),
-          MayBe("use-of-uninitialized-value"),
-          MayBe("SEGV") || MayBe("attempting")};
+Caveats::Caveats(const InstrumentedProgram &P)
+    : NoAlarm(P.Alarms.Refusal), NoProof(P.Proofs.Refusal) {
+  for (const reported::Automaton *A : checkedAutomata(P))
+    if (!is_contained(Sound, A->Name) &&
+        soundnessClaim(P.Report, A->Name).Refusal.empty())
+      Sound.push_back(A->Name);
 }
 
-bool isDefinite(const Answer &A) {
-  return A.K == Answer::Kind::True || A.K == Answer::Kind::False;
+void Verdict::withdrawProofs(const std::string &Why) {
+  if (S == IsTrue)
+    Notes.clear();
+  if (S != IsFalse && provesAnything()) {
+    Notes.insert(Notes.begin(),
+                 (S == IsTrue ? Engine : Proofs[0].second->name().str()) +
+                     " finds no violation, but that is not a proof: " + Why);
+    S = IsUnknown;
+  }
+  Proofs.clear();
+  FoundNoViolation = false;
 }
+
+bool isDefinite(const Answer &A) { return !A.open(); }
 
 bool isProof(const EngineResult &F, StringRef NoProof) {
   return F.Producer.IsForProof ||
          (F.NoProof ? F.NoProof->empty() : NoProof.empty());
 }
 
-Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
-               StringRef NoProof, const EngineResult *&Alarm) {
-  auto IsProof = [&](const EngineResult &F) { return isProof(F, NoProof); };
+/// Adds to \p V why the engines without an answer have none.
+static void listReasons(ArrayRef<EngineResult> Done, Verdict &V) {
+  // The verifiers' reasons are more useful than the testers'.
+  for (const int Turn : {0, 1, 2})
+    for (const EngineResult &F : Done) {
+      const Inconclusive *Why = F.Reply.open();
+      if (!Why || (Why->IsMinor                         ? 1
+                   : F.Producer.capabilities().IsTester ? 2
+                                                        : 0) != Turn)
+        continue;
+      if (Why->IsFailure)
+        V.Notes.push_back(F.Producer.Name + " failed: " + Why->Reason);
+      else if (Done.size() == 1 || !Why->IsInapplicable)
+        V.Notes.push_back(Remark(Why->Reason).by(F.Producer.Name));
+    }
+}
+
+/// Mentions the built-in checks that disagree with the verdict \p V.
+static void noteDissent(ArrayRef<EngineResult> Done, Verdict &V) {
+  for (const EngineResult &F : Done)
+    if (F.Producer.IsNative && V.S == IsFalse && F.Reply.proof())
+      V.Notes.push_back("the built-in checks of " + F.Producer.E->name().str() +
+                        " find no violation");
+    else if (F.Producer.IsNative && V.S == IsTrue && !F.Run.Reason.empty())
+      V.Notes.push_back("the built-in checks of " + F.Producer.E->name().str() +
+                        " report a violation that replay does not confirm");
+}
+
+Verdict decide(ArrayRef<EngineResult> Done, const Caveats &Doubts,
+               const EngineResult *&Alarm) {
+  const auto IsProof = [&](const EngineResult &F) {
+    return isProof(F, Doubts.NoProof);
+  };
   Verdict V;
-  Alarm = nullptr;
   const EngineResult *True = nullptr, *False = nullptr, *Native = nullptr;
   bool AllFailed = !Done.empty();
   for (const EngineResult &F : Done) {
     assert(F.Producer.E && "a result has no engine");
-    assert(
-        (F.Reply.K != Answer::Kind::True || F.Producer.capabilities().Proves) &&
-        "a fuzzer claims a proof");
-    if (!F.Reply.Proved.empty())
-      V.ProvedBy = F.Producer.E;
-    if (F.Reply.K == Answer::Kind::True && F.Producer.IsNative)
+    assert((!F.Reply.proof() || F.Producer.capabilities().Proves) &&
+           "a fuzzer claims a proof");
+    if (F.Reply.proof() && F.Producer.IsNative)
       Native = &F;
-    else if (F.Reply.K == Answer::Kind::True &&
-             (!True || (IsProof(F) && !IsProof(*True))))
+    else if (F.Reply.proof() && (!True || (IsProof(F) && !IsProof(*True))))
       True = &F;
-    if (F.Reply.K == Answer::Kind::False && !False)
+    if (F.Reply.alarm() && !False)
       False = &F;
-    AllFailed &=
-        F.Reply.K == Answer::Kind::Failed ||
-        (F.Reply.IsMinorReason && Done.size() > 1 && !isDefinite(F.Reply));
-    append_range(V.Proved, F.Reply.Proved);
+    const Inconclusive *Why = F.Reply.open();
+    AllFailed &= Why && (Why->IsFailure || (Why->IsMinor && Done.size() > 1));
+    if (Why)
+      V.GaveUp.push_back(F.Producer.E);
+    for (const std::string &Property : F.Reply.Proved)
+      V.Proofs.emplace_back(Property, F.Producer.E);
     for (const auto &[Property, Reason] : F.Reply.ReasonByProperty)
       V.NoteByProperty[Property] = Remark(Reason).by(F.Producer.Name);
     V.Tested += F.Reply.Tested;
-    if (!isDefinite(F.Reply))
-      V.GaveUp.push_back(F.Producer.E);
   }
+  V.FoundNoViolation = True;
+  // A caveat of the engine's own may concern any property.
   if (True && !False &&
-      (IsProof(*True) || !True->NoProof || *True->NoProof == NoProof))
-    V.PassedBy = True->Producer.E;
-  const EngineResult *By = nullptr;
-  if (True && IsProof(*True) && False && NoAlarm.empty()) {
-    V.Notes.push_back(
-        "the engines contradict each other: " + True->Producer.Name +
-        " proves the property, " + False->Producer.Name + " finds a violation");
+      (IsProof(*True) || !True->NoProof || *True->NoProof == Doubts.NoProof))
+    for (const std::string &Property : Doubts.Sound)
+      V.Proofs.emplace_back(Property, True->Producer.E);
+
+  const bool IsProved = True && IsProof(*True),
+             IsViolated = False && Doubts.NoAlarm.empty();
+  Alarm = IsViolated && !IsProved ? False : nullptr;
+  if (IsProved && IsViolated) {
+    V.Proofs.clear();
+    V.Notes = {"the engines contradict each other: " + True->Producer.Name +
+               " proves the property, " + False->Producer.Name +
+               " finds a violation"};
     return V;
   }
-  if (True && IsProof(*True) && !(False && NoAlarm.empty())) {
-    By = True;
-    V.S = IsTrue;
-    V.Proof = By->Reply;
-    V.Notes.insert(V.Notes.end(), By->Reply.Notes.begin(),
-                   By->Reply.Notes.end());
-  } else if (False && NoAlarm.empty()) {
-    By = Alarm = False;
-    V.S = IsFalse;
-  } else if (Native && True && !False) {
-    By = Native;
-    V.S = IsTrue;
-    V.Notes.push_back(std::string("proved by the built-in checks of ") +
-                      By->Producer.E->name().str() + " in " +
-                      seconds(By->Seconds) + "; " + True->Producer.Name +
-                      " finds no violation in the transformed program either");
-  }
-  // Mention built-in checks that disagree, but keep the verdict.
-  for (const EngineResult &F : Done)
-    if (F.Producer.IsNative && V.S == IsFalse &&
-        F.Reply.K == Answer::Kind::True)
-      V.Notes.push_back(std::string("the built-in checks of ") +
-                        F.Producer.E->name().str() + " find no violation");
-    else if (F.Producer.IsNative && V.S == IsTrue && !F.Run.Reason.empty())
-      V.Notes.push_back("the built-in checks of " + F.Producer.E->name().str() +
-                        " report a violation that replay does not confirm");
-  assert((V.S == IsFalse) == (Alarm != nullptr) && "only false has an alarm");
-  assert((V.S != IsFalse || NoAlarm.empty()) && "an uncertain alarm decided");
-  assert((V.S != IsTrue || (True && !(False && NoAlarm.empty()))) &&
-         "true needs a passing instrumented program and no real alarm");
-  if (By) {
+  if (const EngineResult *By = IsProved         ? True
+                               : IsViolated     ? False
+                               : True && !False ? Native
+                                                : nullptr) {
+    V.S = IsViolated ? IsFalse : IsTrue;
     V.DecidedBy = By->Producer.E;
     V.Engine = By->Producer.Name;
     V.Seconds = By->Seconds;
-    if (By == True)
-      V.Notes.insert(V.Notes.begin(), V.proofNote());
+    if (IsProved) {
+      V.Proof = *By->Reply.proof();
+      V.Notes = {V.proofNote()};
+      append_range(V.Notes, V.Proof.Notes);
+    } else if (!IsViolated) {
+      V.Notes = {"proved by the built-in checks of " +
+                 By->Producer.E->name().str() + " in " + seconds(By->Seconds) +
+                 "; " + True->Producer.Name +
+                 " finds no violation in the transformed program either"};
+    }
+    noteDissent(Done, V);
     return V;
   }
   if (True)
     V.Notes.push_back(True->Producer.Name +
                       " finds no violation, but that is not a proof: " +
-                      True->NoProof.value_or(NoProof.str()));
+                      True->NoProof.value_or(Doubts.NoProof));
   if (False)
     V.Notes.push_back(
         False->Producer.Name +
-        " reports a violation that may be a false alarm: " + NoAlarm.str());
-  // List the verifiers' reasons first; they are more useful than the testers'.
-  for (const int Turn : {0, 1, 2})
-    for (const EngineResult &F : Done) {
-      if ((F.Reply.IsMinorReason                ? 1
-           : F.Producer.capabilities().IsTester ? 2
-                                                : 0) != Turn)
-        continue;
-      if (F.Reply.K == Answer::Kind::Failed)
-        V.Notes.push_back(F.Producer.Name + " failed: " + F.Reply.Reason);
-      else if (F.Reply.K == Answer::Kind::Unknown &&
-               (Done.size() == 1 || !F.Reply.IsInapplicable))
-        V.Notes.push_back(Remark(F.Reply.Reason).by(F.Producer.Name));
-    }
+        " reports a violation that may be a false alarm: " + Doubts.NoAlarm);
+  listReasons(Done, V);
   if (AllFailed)
     V.S = IsError;
   return V;
 }
 
-/// Returns true if the replay \p Run has chosen pseudo-random numbers that the
-/// real generator may be unable to yield.
-static bool choosesFixedNumbers(const ProgramOptions &Source, const Task &T,
-                                const Replayed &Run) {
-  bool HasEntropy = false;
-  for (const Step &S : Run.Steps) {
-    if (api::matches(S.Where.Within, "rand_r erand48 nrand48 jrand48"))
-      return true;
-    if (api::matches(S.Where.Within, "rand random drand48 lrand48 mrand48"))
-      // Verification tasks mean an unseeded generator to be an input.
-      return T.Facts.Seedings
-                 ? T.Facts.Seedings > 1 || T.Facts.MayRepeatSeed || !HasEntropy
-                 : !T.Facts.IsVerificationTask && !Source.HasEntry;
-    HasEntropy = true;
-  }
-  return false;
-}
-
-static void withdrawAlarm(const std::string &Caveat, Verdict &V) {
-  V.S = IsUnknown;
-  V.Confirmed = false;
-  V.Notes = {V.Engine +
-             " reports a violation that may be a false alarm: " + Caveat};
-  V.Alarm = {};
-  V.Run = {};
-}
-
-/// Qualifies the violation \p V, which no run of the unmodified program shows.
-/// \p FoundNote is the index of the note that says how it was confirmed.
-/// \p IsOutOfTime means that the search for such a run was cut short.
-static void qualifyUnreproduced(const InstrumentedProgram &P, size_t FoundNote,
-                                bool IsOutOfTime, Verdict &V) {
-  SetVector<StringRef> Chosen;
-  for (const Step &S : V.Run.Steps)
-    if (!S.isViolation() && !S.Where.Within.empty())
-      Chosen.insert(S.Where.Within);
-  const auto Violates = [&](StringRef Fault) {
-    const std::string Name = automatonForFault(Fault, P);
-    return !Name.empty() && V.violatedAutomaton() == Name;
-  };
-  // A verification task cannot be linked on its own.
-  const bool IsSanitizable = !P.T.Facts.IsVerificationTask &&
-                             (Violates("SEGV") || Violates("leaked") ||
-                              Violates("use-of-uninitialized-value"));
-  std::string Caveat;
-  if (isEndless(V.Alarm, P.Report) &&
-      any_of(Chosen, [](StringRef Name) { return Name.contains("rand"); }))
-    Caveat =
-        "the random number generator may have to repeat its results forever";
-  else if (V.Run.Fault == "stack-overflow" || Violates("stack-overflow"))
-    Caveat = "only the instrumented program overflows the stack";
-  else if (IsSanitizable && !P.T.Facts.ImpreciselyChecked.empty())
-    Caveat = "no sanitizer confirms it, and the program has " +
-             P.T.Facts.ImpreciselyChecked;
-  if (!Caveat.empty())
-    withdrawAlarm(Caveat, V);
-  else if (!Chosen.empty())
-    V.Notes[FoundNote].Text +=
-        " with simulated results of " +
-        listOf(std::vector<std::string>(Chosen.begin(), Chosen.end()));
-  else if (IsOutOfTime && !P.T.Facts.IsVerificationTask)
-    V.Notes.push_back("no time was left to find a command that reproduces it");
-  else if (IsSanitizable && !isCrossCompiled(P.T.Flags))
-    V.Notes[FoundNote].Text +=
-        " with the property's checks, which are stricter than the sanitizers";
-}
-
-void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
-                   const EngineResult &Alarm, AlarmDetail Detail,
-                   const TemporaryDirectory &Dir, Verdict &V,
-                   Clock::time_point End) {
-  V.Run = Alarm.Run;
-  V.Confirmed = V.Run.Confirmed || Alarm.Reply.RanNatively;
-  const std::string Machine = !isCrossCompiled(P.T.Flags) ? ""
-                              : findEmulator(P.T).empty()
-                                  ? " on the host with the target's data model"
-                                  : " under qemu-user";
-  const size_t FoundNote = V.Notes.size();
-  V.Notes.push_back("found by " + V.Engine + " in " + seconds(V.Seconds) +
-                    (V.Confirmed ? ", confirmed by running it" + Machine
-                                 : ", not confirmed: " + V.Run.Reason));
-  if (!P.Granted.empty())
-    V.Notes.push_back("assumed: " + P.Granted);
-  if (!V.Run.Overflow.empty())
-    V.Notes.push_back("earlier undefined behavior: " + V.Run.Overflow);
-  V.Alarm = explain(V.Run, P.Report);
-  // Look for a reproducer only if the execution reads no __VERIFIER_nondet
-  // inputs, which a program compiled without TransVer cannot be given.
-  bool HasInputs = any_of(V.Alarm.Events, [](const Counterexample::Event &E) {
-    return E.K == Counterexample::Event::Kind::Input && E.Where.Within.empty();
+Verdict verdictOn(const std::string &Property, const Verdict &Whole,
+                  const ProgramOptions &Source, const InstrumentedProgram &P) {
+  const bool IsTrivial = !Whole.IsAssumed && holdsTrivially(P.Report, Property);
+  const auto Own = find_if(Whole.Proofs, [&](const auto &Proof) {
+    // A trivial property leaves no trace in the instrumented program.
+    return Proof.first == Property &&
+           (!IsTrivial ||
+            Proof.second->capabilities().Input == InputKind::Source);
   });
-  if (V.Run.Confirmed && !HasInputs && !Source.HasEntry) {
-    Session S(P.T, reproducerDirectory(Dir),
-              Limits{std::min(after(600), End), 0, nullptr, 0});
-    ProgramInputs EnvironmentInputs = Alarm.Reply.EnvironmentInputs.value_or(
-        V.Run.Was.value_or(ProgramInputs()));
-    EnvironmentInputs.NeedsDirectory = P.T.NamesFiles;
-    V.Reproducer = findReproducer(Source, EnvironmentInputs, V.Alarm,
-                                  classifyViolation(V, P), S);
-    if (V.Reproducer.empty())
-      qualifyUnreproduced(P, FoundNote, S.left() <= 0, V);
-    if (V.S != IsFalse)
-      return;
-    if (V.Reproducer.empty() && V.Run.Was && !V.Run.Was->Arguments.empty()) {
-      std::string Text;
-      for (const std::string &Each : V.Run.Was->Arguments)
-        Text += " " + shellWord(Each);
-      V.Notes.push_back("called with" + Text);
-    }
+  // An alarm that names no property may contradict any proof.
+  const Engine *By =
+      Own == Whole.Proofs.end() ||
+              (Whole.S == IsFalse && Whole.violatedAutomaton().empty())
+          ? nullptr
+          : Own->second;
+  Verdict V;
+  if (Whole.S == IsTrue && (!IsTrivial || By == Whole.DecidedBy)) {
+    V = Whole;
+  } else if (By || IsTrivial) {
+    V.S = IsTrue;
+    V.DecidedBy = By;
+    V.Engine = By ? By->name().str() : "";
+    V.Proofs = Whole.Proofs;
+    V.Notes = {V.proofNote()};
+    addAssumptions(Source, P.T, V);
+  } else {
+    V = Whole;
+    V.S = IsUnknown;
+    if (const auto It = V.NoteByProperty.find(Property);
+        It != V.NoteByProperty.end())
+      for (Remark &Note : V.Notes)
+        if (Note.Engine == It->second.Engine)
+          Note = It->second;
   }
-  if (V.Reproducer.empty() && choosesFixedNumbers(Source, P.T, V.Run))
-    return withdrawAlarm(
-        "it needs pseudo-random numbers that the program's seed may not yield",
-        V);
-  const auto Trace = [&](Traced Level) {
-    return traceAlarm(Source.within({End}), P, Alarm.Reply, Dir, Level);
-  };
-  if (Detail.Branches)
-    if (Replayed Seen = Trace(Traced::Branches);
-        Seen.Confirmed && Seen.Steps.size() == V.Run.Steps.size())
-      V.Branches = std::move(Seen.Trace);
-  if (Detail.Steps) {
-    Replayed Seen = Trace(Traced::Steps);
-    // Take all details of the counterexample from the traced execution, because
-    // addresses differ between executions.
-    if (Seen.Confirmed && Seen.Steps.size() == V.Run.Steps.size()) {
-      V.Run = std::move(Seen);
-      V.Alarm = explain(V.Run, P.Report);
-    }
-  }
+  V.Property = Property;
+  V.Sites = collectCheckSites(P, Property);
+  // They may succeed on this property alone.
+  V.GaveUp.clear();
+  return V;
 }
 
 std::string ignoredText(size_t Count) {

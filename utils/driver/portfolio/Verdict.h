@@ -6,6 +6,10 @@
 // (for a violation). Otherwise the verdict is `unknown`, with the
 // transformation's reason.
 //
+// decide() is the only function that combines answers. Later steps, such as the
+// test for vacuity, can only withdraw a verdict. A query may have several
+// properties, and prove some of them; verdictOn() reads off each one.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_PORTFOLIO_VERDICT_H
@@ -41,18 +45,25 @@ bool isDefinite(const Answer &A);
 /// soundness caveat of the shared instrumented program, or empty.
 bool isProof(const EngineResult &F, llvm::StringRef NoProof);
 
+/// Why the answers on an instrumented program may not hold for the original.
+struct Caveats {
+  Caveats() = default;
+  explicit Caveats(const InstrumentedProgram &P);
+
+  /// Why an alarm may be false, and why "no violation found" is not a proof.
+  /// Empty if there is no such caveat.
+  std::string NoAlarm, NoProof;
+  std::vector<std::string> Sound; ///< The properties that NoProof spares.
+};
+
 /// A result, with what the portfolio and the witnesses need to know besides.
 struct Verdict : PropertyResult {
-  /// The properties that were proved, possibly a subset of those checked.
-  std::vector<std::string> Proved;
+  const transver::Engine *DecidedBy = nullptr; ///< Null if no engine decided.
+  /// The properties of the query that are proved, each with its prover, even if
+  /// the query is not. The provers that tell properties apart come first.
+  std::vector<std::pair<std::string, const transver::Engine *>> Proofs;
   /// For some of the others, an engine's note on that property alone.
   std::map<std::string, Remark> NoteByProperty;
-  /// The engine that proved the properties in Proved.
-  const transver::Engine *ProvedBy = nullptr;
-  const transver::Engine *DecidedBy = nullptr; ///< Null if no engine decided.
-  /// An engine that found no violation, is not contradicted, and has no caveat
-  /// of its own. It proves the properties whose instrumentation is sound.
-  const transver::Engine *PassedBy = nullptr;
   /// The engines that ended without a verdict, and were not interrupted.
   std::vector<const transver::Engine *> GaveUp;
   /// The result relies on stubs for undefined functions, which --strict does
@@ -64,43 +75,34 @@ struct Verdict : PropertyResult {
   /// The branches that the violating execution took. They are recorded only if
   /// a witness is requested.
   std::string Branches;
-  Answer Proof; ///< The engine's answer, if it is a proof.
+  EngineProof Proof; ///< Empty unless an engine has proved the whole query.
 
+  bool provesAnything() const { return S == IsTrue || !Proofs.empty(); }
+  /// Withdraws every proof, with a note that says \p Why.
+  void withdrawProofs(const std::string &Why);
   /// Returns true if the deciding engine takes its input in the form \p Kind.
   bool isDecidedFrom(InputKind Kind) const {
     return DecidedBy && DecidedBy->capabilities().Input == Kind;
   }
 };
 
-/// Combines the engines' results. \p NoAlarm is why an alarm may be false and
-/// \p NoProof why "no violation found" is not a proof; both are empty if there is
-/// no such caveat. Sets \p Alarm to the deciding result if the verdict is
-/// `false`, and to null otherwise.
+/// Combines the engines' results. Sets \p Alarm to the deciding result if the verdict
+/// is `false`, and to null otherwise.
 ///
 /// A proof together with an alarm, both without caveats, gives `unknown`. An
 /// engine's built-in checks prove the property only if another engine finds no
 /// violation in the instrumented program. The verdict is `error` if every engine
 /// failed.
-Verdict decide(llvm::ArrayRef<EngineResult> Done, llvm::StringRef NoAlarm,
-               llvm::StringRef NoProof, const EngineResult *&Alarm);
+Verdict decide(llvm::ArrayRef<EngineResult> Done, const Caveats &Doubts,
+               const EngineResult *&Alarm);
+
+/// Returns what the verdict \p Whole on \p P says about its \p Property, which
+/// is not the violated one.
+Verdict verdictOn(const std::string &Property, const Verdict &Whole,
+                  const ProgramOptions &Source, const InstrumentedProgram &P);
 
 /// Returns true if \p C is a non-terminating execution.
 bool isEndless(const Counterexample &C, const reported::Report &Report);
-
-/// Selects the traces of a violating execution that describeAlarm() records.
-/// Each trace costs another replay.
-struct AlarmDetail {
-  bool Branches = false; ///< The branches taken, for a witness.
-  /// Record every step of the execution.
-  bool Steps = false;
-};
-
-/// Adds the counterexample, notes and reproducer for \p Alarm to \p V. The
-/// search for a reproducer stops at \p End.
-void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
-                   const EngineResult &Alarm, AlarmDetail Detail,
-                   const TemporaryDirectory &Dir, Verdict &V,
-                   Clock::time_point End = Clock::time_point::max());
 
 /// Returns a message stating that the user suppressed the checks of \p Count
 /// operations.

@@ -5,7 +5,7 @@
 #define TRANSVER_DRIVER_PROGRAM_CHECKSITES_H
 
 #include "driver/program/InstrumentedProgram.h"
-#include "driver/support/Serialize.h"
+#include "shared/Serialize.h"
 #include "llvm/Support/JSON.h"
 
 namespace transver {

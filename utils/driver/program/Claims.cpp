@@ -93,11 +93,11 @@ std::vector<std::string> terminationNotes(const reported::Report &Report) {
   return Lines;
 }
 
-unsigned countIgnored(const reported::Report &Report) {
-  unsigned Count = 0;
+std::vector<unsigned> ignoredLines(const reported::Report &Report) {
+  std::vector<unsigned> Lines;
   for (const reported::Automaton &A : Report.Automata)
-    Count += A.Ignored;
-  return Count;
+    append_range(Lines, A.IgnoredLines);
+  return Lines;
 }
 
 reported::Report readReport(StringRef Path, std::string *Reason) {

@@ -56,8 +56,8 @@ bool readClaims(llvm::StringRef Path, Claim &Alarm, Claim &Soundness,
 /// proved to terminate.
 std::vector<std::string> terminationNotes(const reported::Report &Report);
 
-/// Returns the number of operations whose checks the program suppresses.
-unsigned countIgnored(const reported::Report &Report);
+/// Returns the line of each operation whose checks the program suppresses.
+std::vector<unsigned> ignoredLines(const reported::Report &Report);
 
 } // namespace transver
 

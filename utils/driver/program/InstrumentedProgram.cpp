@@ -113,9 +113,9 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   // as an unfair schedule. A user who allows unfair executions accepts that
   // assumption.
   if (Source.AllowsUnfairness)
-    P.Granted = P.Alarms.Assumption;
+    P.AlarmAssumption = P.Alarms.Assumption;
   if ((P.Alarms.IfUnboundedMemory && !T.Options.MallocMayFail) ||
-      !P.Granted.empty())
+      !P.AlarmAssumption.empty())
     P.Alarms.Refusal.clear();
   collectLiterals((*ProgramText)->getBuffer(), T);
   // Treat MemorySanitizer reports as violations only if a single property is

@@ -28,7 +28,7 @@ struct InstrumentedProgram {
   /// An assumption about the environment on which alarms depend, and which the
   /// user has accepted, so that replay need not confirm it. Empty if there is
   /// none.
-  std::string Granted;
+  std::string AlarmAssumption;
 };
 
 /// Copies the estimated trip counts of loops from \p Report to T.TripCounts,

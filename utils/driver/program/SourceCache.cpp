@@ -47,8 +47,8 @@ unsigned findSourceColumn(StringRef Line, unsigned Column, StringRef Before,
   if (After.empty())
     return Best;
   using Backward = std::reverse_iterator<const char *>;
-  // The matched length, then proximity. One character may match by chance.
-  std::pair<size_t, long> BestScore = {1, 0};
+  // The matched length, then proximity.
+  std::pair<size_t, long> BestScore = {0, 0};
   // Generated code may have many operations on one very long line.
   constexpr size_t MaxShift = 1000;
   for (size_t I = Column - std::min<size_t>(Column, MaxShift),

@@ -4,6 +4,7 @@
 #include "driver/program/TaskFile.h"
 #include "driver/support/Request.h"
 #include "shared/Documents.h"
+#include "shared/TextFile.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
@@ -140,7 +141,7 @@ bool isTaskFile(StringRef Path) {
 
 bool readTaskFile(StringRef Path, TaskFile &Task) {
   Task.Path = Path.str();
-  auto Buffer = MemoryBuffer::getFile(Path);
+  auto Buffer = readTextFile(Path);
   if (!Buffer)
     return reportFailure("cannot read '" + Path +
                          "': " + Buffer.getError().message());

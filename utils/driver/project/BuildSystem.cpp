@@ -6,7 +6,7 @@
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
-#include "harness/api/Names.h"
+#include "shared/Wildcards.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
@@ -18,9 +18,9 @@ namespace transver {
 
 static BuildTarget targetNamed(StringRef Output) {
   const StringRef Name = sys::path::filename(Output);
-  if (api::matches(Name, "*.so *.so.*"))
+  if (matchesAny(Name, "*.so *.so.*"))
     return {BuildTarget::SharedLibrary, Name.split(".so").first.str()};
-  if (api::matches(Name, "*.a"))
+  if (matchesAny(Name, "*.a"))
     return {BuildTarget::StaticLibrary, sys::path::stem(Name).str()};
   return {BuildTarget::Executable, Name.str()};
 }
@@ -70,7 +70,7 @@ BuildSystem::BuildSystem(const std::string &Dir,
 }
 
 void BuildSystem::addLinkFlag(const std::string &Word) {
-  if (api::matches(Word, "-l* -L/* /*.so /*.so.* /*.a") && Word != "-l" &&
+  if (matchesAny(Word, "-l* -L/* /*.so /*.so.* /*.a") && Word != "-l" &&
       !StringRef(Word).contains('$') && !StringRef(Word).contains(Dir + "/") &&
       !is_contained(LinkFlags, Word))
     LinkFlags.push_back(Word);
@@ -101,8 +101,8 @@ void BuildSystem::readNinja() {
            splitCommandLine(Outputs.split(" |").first, Dir))
         addLinkStep(Output, splitCommandLine(Inputs, Dir), Dir,
                     Default.empty() || Default.count(Output));
-    } else if (const auto [Name, Value] = Line.split('='); api::matches(
-                   Name.trim(), "LINK_LIBRARIES LINK_PATH LINK_ARGS")) {
+    } else if (const auto [Name, Value] = Line.split('=');
+               matchesAny(Name.trim(), "LINK_LIBRARIES LINK_PATH LINK_ARGS")) {
       for (const std::string &Word : splitCommandLine(Value, Dir))
         addLinkFlag(Word);
     }
@@ -180,11 +180,11 @@ void BuildSystem::readMakefile(const std::string &Path) {
          Line.contains(")/include") || Line.contains("}/include") ||
          Line.contains("INSTALL_INC"));
     const StringRef Name = Line.split('=').first.rtrim(" \t+:?");
-    const bool IsHeaders = api::matches(Name, "*_HEADERS") &&
-                           !Name.contains("noinst") && IsAutomake;
+    const bool IsHeaders =
+        matchesAny(Name, "*_HEADERS") && !Name.contains("noinst") && IsAutomake;
     InstallsHeaders |= IsHeaders;
     if (Name.contains('#') ||
-        (!IsHeaders && !api::matches(Name, "*LIBS *_LIBADD *LDADD *LDFLAGS")))
+        (!IsHeaders && !matchesAny(Name, "*LIBS *_LIBADD *LDADD *LDFLAGS")))
       continue;
     for (const std::string &Word :
          splitCommandLine(Line.split('=').second, Dir))
@@ -201,7 +201,7 @@ BuildSystem::targetsOf(const CompileCommand &Command) const {
       It != TargetsOfObject.end())
     return It->second;
   StringRef Name = sys::path::filename(Command.Output);
-  if (!Name.empty() && !api::matches(Name, "*.o *.lo *.obj *.os *.d null"))
+  if (!Name.empty() && !matchesAny(Name, "*.o *.lo *.obj *.os *.d null"))
     return {targetNamed(Name)}; // The command also links.
   // Automake puts the name of the target before that of the object.
   if (Name.consume_back(("-" + sys::path::stem(Command.File) + ".o").str())) {

@@ -11,6 +11,7 @@
 #define TRANSVER_DRIVER_PROJECT_BUILDSYSTEM_H
 
 #include "driver/support/CompileCommands.h"
+#include "shared/Wildcards.h"
 #include "llvm/ADT/StringMap.h"
 #include "llvm/ADT/StringSet.h"
 
@@ -39,7 +40,7 @@ struct BuildSystem {
   std::string SourceDir;
   /// The flags for the external libraries of all targets.
   std::vector<std::string> LinkFlags;
-  std::string InstalledHeaders;        ///< Patterns for api::matches().
+  std::string InstalledHeaders;        ///< Patterns for matchesAny().
   llvm::StringSet<> InstalledPrograms; ///< The names of those that go to `bin`.
   bool InstallsFiles = false, InstallsHeaders = false;
 

@@ -8,18 +8,20 @@
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
 #include "harness/api/Names.h"
+#include "shared/Wildcards.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Program.h"
 #include "llvm/Support/VirtualFileSystem.h"
+#include <deque>
 
 using namespace llvm;
 
 namespace transver {
 
 static bool isSourceFile(StringRef File) {
-  return api::matches(File, "*.c *.h *.i *.inc *.inl *.def *.cc *.cpp *.cxx "
-                            "*.hpp *.s *.S *.transver");
+  return matchesAny(File, "*.c *.h *.i *.inc *.inl *.def *.cc *.cpp *.cxx "
+                          "*.hpp *.s *.S *.transver");
 }
 
 static constexpr char BuildFiles[] =
@@ -49,25 +51,43 @@ std::vector<std::string> Patch::oldFlags(ArrayRef<std::string> Flags) const {
     for (const auto &[Other, Count] : AddedMacros)
       if (Count < 0 &&
           StringRef(Other).split('=').first == Macro.split('=').first)
-        Old.push_back(api::matches(Other, "*$* *@*") ? Flag : "-D" + Other);
+        Old.push_back(matchesAny(Other, "*$* *@*") ? Flag : "-D" + Other);
   }
   return Old;
 }
 
-Patch parseDiff(StringRef Diff) {
+Patch parseDiff(StringRef Diff, StringRef Statuses) {
   Patch P;
-  StringRef File, OldName;
+  // The name for each header of the patch, in which git may quote it.
+  std::deque<StringRef> Names;
+  const auto Take = [&] {
+    const StringRef Field = Statuses.split('\0').first;
+    Statuses = Statuses.substr(Field.size() + 1);
+    return Field;
+  };
+  while (!Statuses.empty()) {
+    const StringRef Status = Take().take_front(), Old = Take(),
+                    New = Status == "R" || Status == "C" ? Take() : Old;
+    if (Status == "R") {
+      P.OldNames[New] = Old.str();
+      // Its includes may now find other headers.
+      P.Files[New.str()].emplace_back();
+    }
+    if (Status == "T") // A change of type is a deletion and an addition.
+      Names.push_back("/dev/null");
+    if (Status != "U")
+      Names.push_back(Status == "D" ? "/dev/null" : New);
+  }
+  StringRef File, Next;
   for (StringRef Row : split(Diff, '\n')) {
     if (Row.consume_front("diff ")) {
-      File = "";
-    } else if (Row.consume_front("rename from ")) {
-      OldName = Row;
-    } else if (Row.consume_front("rename to ")) {
-      P.OldNames[Row] = OldName.str();
-      // Its includes may now find other headers.
-      P.Files[Row.str()].emplace_back();
+      File = Next = "";
+      if (Row.consume_front("--git ") && !Names.empty()) {
+        Next = Names.front();
+        Names.pop_front();
+      }
     } else if (File.empty()) {
-      File = Row.consume_front("+++ ") ? Row.rtrim() : "";
+      File = Row.consume_front("+++ ") ? Next : "";
     } else if (Row.consume_front("@@ ")) { // @@ -12,2 +13,0 @@
       StringRef New = Row.split('+').second;
       unsigned First = 0, Count = 1;
@@ -79,7 +99,7 @@ Patch parseDiff(StringRef Diff) {
     } else if (const int Sign =
                    Row.consume_front("+") ? 1 : -Row.consume_front("-")) {
       P.AddedLines[withoutBlanks(Row)] += Sign;
-      if (api::matches(File, BuildFiles))
+      if (matchesAny(File, BuildFiles))
         for (const std::string &Macro : macrosOfBuildLine(Row))
           P.AddedMacros[Macro] += Sign;
     }
@@ -114,7 +134,7 @@ bool Change::git(std::vector<std::string> Arguments,
     return false;
   }
   Arguments.insert(Arguments.begin(),
-                   {*Git, "--no-pager", "-c", "core.quotePath=false", "-c",
+                   {*Git, "--no-pager", "-c", "core.safecrlf=false", "-c",
                     "diff.relative=false", "-c", "diff.renames=true"});
   const ProcessStatus Status = runProcess(
       Arguments, Root, Temporary.file("git"), {after(60)}, Environment);
@@ -153,10 +173,13 @@ bool Change::read(StringRef Dir, StringRef Commit) {
                    ? splitNonEmpty(Output, '\n').back().str()
                    : Base;
   const std::string Against = Commit.empty() ? "--cached" : BaseCommit;
-  if (!git({"diff", "--unified=0", "--no-color", "--no-ext-diff",
-            "--no-textconv", "--text", "--no-prefix", Against, "--"}))
+  if (!git({"diff", "-z", "--name-status", "-l0", Against, "--"}))
     return Fail();
-  Diff = parseDiff(Output);
+  const std::string Statuses = Output;
+  if (!git({"diff", "--unified=0", "--no-color", "--no-ext-diff", "-l0",
+            "--no-textconv", "--text", "--submodule=short", Against, "--"}))
+    return Fail();
+  Diff = parseDiff(Output, Statuses);
   // A macro that the old build has anywhere may only have been given to another target.
   std::vector<std::string> Search = {
       "grep", "-h", "--no-color", "--no-line-number", ".", BaseCommit, "--"};

@@ -43,7 +43,8 @@ struct Patch {
 };
 
 /// Parses the output of `git diff --unified=0 --no-prefix`.
-Patch parseDiff(llvm::StringRef Diff);
+/// \p Statuses is the output of `git diff -z --name-status` for the same change.
+Patch parseDiff(llvm::StringRef Diff, llvm::StringRef Statuses);
 
 /// Applies \p Move to the file of \p Source and to the paths of its headers.
 Compilation relocate(Compilation Source,

@@ -12,6 +12,7 @@
 #include "driver/support/Target.h"
 #include "driver/support/Toolchain.h"
 #include "harness/api/Names.h"
+#include "shared/Wildcards.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/Support/FileSystem.h"
@@ -26,25 +27,10 @@ namespace {
 
 bool isVendoredPath(StringRef Path) {
   return any_of(split(sys::path::parent_path(Path), '/'), [](StringRef Name) {
-    return api::matches(Name.lower(),
-                        "third*party 3rd*party vendor vendored deps _deps "
-                        "extern external externals subprojects");
+    return matchesAny(Name.lower(),
+                      "third*party 3rd*party vendor vendored deps _deps "
+                      "extern external externals subprojects");
   });
-}
-
-/// Returns the macros that may select a variant of a library, such as `-DWIDTH=16`.
-/// Those that tell a static from a shared build do not count, nor do strings.
-std::set<std::string> variantMacros(const Compilation &Source) {
-  std::set<std::string> Macros;
-  for (const std::string &Flag : selectFlags(Source.ClangFlags, "-D*"))
-    if (const auto [Name, Value] = StringRef(Flag).split('=');
-        Value.empty() || Value == "1"
-            ? !api::matches(
-                  Name, "*SHARED* *STATIC* *DYNAMIC* *DLL* *PIC *PIE *EXPORT* "
-                        "*BUILD* *HIDDEN* *VISIB*")
-            : !Value.contains('"') && !Value.contains("__attribute"))
-      Macros.insert(Flag);
-  return Macros;
 }
 
 /// Returns \p Dir, or a parent if \p Dir has only the build's description, as
@@ -117,6 +103,22 @@ public:
     for (const auto &Entry : UsesOfFile)
       if (!addFile(Entry.second))
         return false;
+    for (const auto &Rule : Rules->Roles)
+      if (const std::string &Patterns = Rule.first;
+          none_of(filesBelow(RulesDir),
+                  [&](StringRef File) {
+                    return matchesAny(relativeTo(RulesDir, File), Patterns) ||
+                           matchesAny(sys::path::stem(File), Patterns);
+                  }) &&
+          none_of(UsesOfFile, [&](const auto &Entry) {
+            return any_of(Entry.second, [&](const Use &U) {
+              return matchesAny(U.Target.Name, Patterns) ||
+                     matchesAny(relativeTo(RulesDir, realPath(Entry.first)),
+                                Patterns);
+            });
+          }))
+        errs() << RulesFile << ": warning: no file or target matches '"
+               << Patterns << "'\n";
     if (!has(UnitRole::Library))
       addHeaderOnlyLibraries();
     if (P.checkedSources().empty()) {
@@ -156,8 +158,8 @@ private:
 
   std::optional<UnitRole> ruleFor(StringRef File, StringRef Target) const {
     for (const auto &[Patterns, Role] : reverse(Rules->Roles))
-      if (api::matches(relativeTo(RulesDir, realPath(File)), Patterns) ||
-          (!Target.empty() && api::matches(Target, Patterns)))
+      if (matchesAny(relativeTo(RulesDir, realPath(File)), Patterns) ||
+          (!Target.empty() && matchesAny(Target, Patterns)))
         return Role;
     return std::nullopt;
   }
@@ -171,7 +173,7 @@ private:
   /// Removes the use by a program `a-static` if `a` compiles the same variant.
   static void removeRelinkedPrograms(std::vector<Use> &Uses) {
     const auto MacrosOf = [](const Use &U) {
-      return variantMacros({{}, U.Command->Flags, "", ""});
+      return configurationOf({{}, U.Command->Flags, "", ""});
     };
     erase_if(Uses, [&, All = Uses](const Use &U) {
       StringRef Name = U.Target.Name;
@@ -253,6 +255,7 @@ private:
                                "-fno-exceptions -f*signed-char -fshort-*");
     else if (Error E = translateForClang(Clang, C))
       return E;
+    append_range(C.Flags, fileMacroFlags(C, C.File));
     append_range(C.Flags, Request.ClangFlags);
     return Compilation{{C.File}, C.Flags, Request.Clang, databaseOf(Request)};
   }
@@ -284,9 +287,12 @@ private:
         return reportFailure(
             "'" + Source->Database + "' compiles '" + File +
             "' for several targets; use a database for one of them");
-      const bool IsVariant = Variants.insert(variantMacros(*Source)).second &&
-                             First && First->Role == UnitRole::Library &&
-                             U->Target.Kind != BuildTarget::Executable;
+      const bool IsVariant =
+          Variants.insert(configurationOf(*Source)).second && First &&
+          (First->Role == UnitRole::Program
+               ? U->Target.Name.empty() || U->Target.Name == First->Target
+               : First->Role == UnitRole::Library &&
+                     U->Target.Kind != BuildTarget::Executable);
       P.Duplicates -= IsVariant;
       if (First && !IsVariant &&
           (First->Role != UnitRole::Program ||
@@ -364,7 +370,7 @@ private:
     copy_if(All, std::back_inserter(Files), [&](StringRef File) {
       const std::string Name = relativeTo(P.Root, File);
       return !isVendoredPath(Name) &&
-             (api::matches(Name, "*.c *.h") || isCXXFile(Name)) &&
+             (matchesAny(Name, "*.c *.h") || isCXXFile(Name)) &&
              (StringRef(Name).contains_insensitive("fuzz") ||
               (api::mentions(Name, "harness*") &&
                mayDefine(readTrustedFile(File), FuzzEntryPoint)));
@@ -450,7 +456,7 @@ std::vector<Compilation> Project::checkedSources() const {
   std::set<std::pair<std::string, std::set<std::string>>> Seen;
   for (const ProjectUnit &U : Units)
     if ((U.isChecked() || !IsWholeBuild) &&
-        Seen.emplace(U.file(), variantMacros(U.Source)).second)
+        Seen.emplace(U.file(), configurationOf(U.Source)).second)
       Sources.push_back(U.Source);
   return Sources;
 }
@@ -566,9 +572,12 @@ bool argumentsOfUnits(const Compilation &Source, ArrayRef<std::string> Files,
       return reportFailure(
           "checking functions reads each file several times, so it "
           "cannot be standard input");
-    Compilation &Own = Each.emplace_back(forOneFile(Source, File));
-    if (!useCompileCommands(Own) || !checkInputFiles(Own))
-      return false;
+    for (size_t I = 1, Count = 1; I <= Count; ++I) {
+      Compilation &Own = Each.emplace_back(forOneFile(Source, File));
+      Own.Configuration = I;
+      if (!useCompileCommands(Own, &Count) || !checkInputFiles(Own))
+        return false;
+    }
   }
   return true;
 }

@@ -2,11 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/project/ProjectFile.h"
+#include "driver/support/Paths.h"
+#include "driver/support/Property.h"
+#include "shared/Patterns.h"
+#include "shared/TextFile.h"
+#include "shared/Wildcards.h"
+#include "llvm/ADT/StringSet.h"
 #include "llvm/ADT/StringSwitch.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/LineIterator.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
+#include <mutex>
 
 using namespace llvm;
 
@@ -44,7 +49,9 @@ static StringRef parseProjectRule(StringRef Rule, ProjectRules &Rules) {
                           .Default(std::nullopt);
     if (!Role)
       return "'project PATTERN is library|program|vendored|test|ignored'";
-    Rules.Roles.emplace_back(Patterns.trim(), *Role);
+    Rules.Roles.emplace_back(Patterns.trim().drop_front(
+                                 Patterns.trim().take_front(2) == "./" ? 2 : 0),
+                             *Role);
   } else {
     return "'ignore PROPERTY... in FILE' or 'ignore PROPERTY... in function "
            "NAME' or 'FUNCTION requires CONDITION'";
@@ -52,19 +59,70 @@ static StringRef parseProjectRule(StringRef Rule, ProjectRules &Rules) {
   return "";
 }
 
+/// Returns why the rule `ignore` \p Rule in the directory \p Dir has no effect, or an empty string.
+static std::string whyUnused(StringRef Rule, const std::string &Dir) {
+  SmallVector<StringRef> Words;
+  SplitString(Rule.split(',').first.split(" #").first, Words);
+  const std::vector<std::string> Files = filesBelow(Dir);
+  auto *const In = find(Words, "in");
+  for (const StringRef Name : make_range(Words.begin() + 1, In))
+    if (!is_contained(allProperties(), Name) &&
+        none_of(Files, [&](StringRef File) {
+          return sys::path::extension(File) == ".ia" &&
+                 (sys::path::stem(File) == Name ||
+                  StringRef(readTrustedFile(File)).contains(" " + Name.str()));
+        }))
+      return ("'" + Name + "' is no property" +
+              didYouMean(Name, allProperties()))
+          .str();
+  if (Words.end() - In < 2)
+    return "";
+  const StringRef Subject = Words.back().rtrim('.');
+  const bool IsFunction = In[1] == "function";
+  return Subject.take_front() == "/" ||
+                 any_of(Files,
+                        [&](StringRef File) {
+                          return IsFunction
+                                     ? matchesAny(File, "*.c *.h *.i *.inc") &&
+                                           StringRef(readTrustedFile(File))
+                                               .contains(Subject)
+                                     : matchesPath(relativeTo(Dir, File),
+                                                   Subject);
+                        })
+             ? ""
+             : ("no " + Twine(IsFunction ? "function" : "file") + " matches '" +
+                Subject + "'")
+                   .str();
+}
+
 std::optional<ProjectRules> readProjectFile(const std::string &Path) {
+  static std::mutex Lock;
+  static StringSet<> Warned;
   ProjectRules Rules;
-  const auto Text = MemoryBuffer::getFile(Path);
+  const auto Text = readTextFile(Path);
+  if (!Text && sys::fs::exists(Path)) {
+    fail("cannot read '" + Path + "': " + Text.getError().message());
+    return std::nullopt;
+  }
   if (!Text)
     return Rules;
-  for (line_iterator Line(**Text, /*SkipBlanks=*/true, '#'); !Line.is_at_eof();
-       ++Line)
-    if (const StringRef Expected = parseProjectRule(Line->trim(), Rules);
+  const std::string Dir = realPath(sys::path::parent_path(Path));
+  const std::lock_guard<std::mutex> Held(Lock);
+  const bool Warns = Warned.insert(Dir).second;
+  for (const auto &[Number, Rule] : contentLines((*Text)->getBuffer())) {
+    const bool IsIgnore = StringRef(Rule).split(' ').first == "ignore";
+    if (IsIgnore && !is_contained(Rules.PluginArgs, "ignore-root=" + Dir))
+      Rules.PluginArgs.push_back("ignore-root=" + Dir);
+    if (const StringRef Expected = parseProjectRule(Rule, Rules);
         !Expected.empty()) {
-      fail(Path + ":" + Twine(Line.line_number()) + ": expected " + Expected +
-           ", not '" + Line->trim() + "'");
+      fail(Path + ":" + Twine(Number) + ": expected " + Expected + ", not '" +
+           Rule + "'");
       return std::nullopt;
     }
+    if (const std::string Why = Warns && IsIgnore ? whyUnused(Rule, Dir) : "";
+        !Why.empty())
+      errs() << Path << ':' << Number << ": warning: " << Why << '\n';
+  }
   return Rules;
 }
 

@@ -3,6 +3,7 @@
 
 #include "driver/project/SourceScan.h"
 #include "harness/api/Names.h"
+#include "shared/Wildcards.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -67,7 +68,7 @@ bool mayDefine(StringRef Source, StringRef Function) {
 std::string implementationMacro(StringRef Header) {
   for (Directive D : directivesIn(Header)) {
     D.Operands = D.Operands.split("&&").first;
-    if (api::matches(D.testedMacro(), "*_IMPL *_IMPLEMENTATION"))
+    if (matchesAny(D.testedMacro(), "*_IMPL *_IMPLEMENTATION"))
       return D.testedMacro().str();
   }
   return "";
@@ -92,11 +93,11 @@ std::vector<std::string> assertionSwitches(StringRef Source) {
   };
   std::vector<Conditional> Open;
   for (const Directive &D : directivesIn(Source)) {
-    if (api::matches(D.Name, "if*"))
+    if (matchesAny(D.Name, "if*"))
       Open.push_back({D.testedMacro(), D.testedMacro(/*IsNegated=*/true), ""});
     if (Open.empty())
       continue;
-    if (api::matches(D.Name, "el*"))
+    if (matchesAny(D.Name, "el*"))
       Open.back() = {Open.back().Next, "", Open.back().This};
     if (D.Name == "endif")
       Open.pop_back();

@@ -12,8 +12,8 @@
 #define TRANSVER_DRIVER_REPLAY_COUNTEREXAMPLE_H
 
 #include "driver/replay/Replay.h"
-#include "driver/support/Serialize.h"
 #include "shared/Reported.h"
+#include "shared/Serialize.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"

@@ -316,7 +316,7 @@ bool build(Session &S, ArrayRef<std::string> Checks,
   const std::string Object = (Output + ".o").str();
   if (!S.compile(T.Clang, {"-g", "-O0", "-fno-omit-frame-pointer"}, Checks,
                  Object, Failure)) {
-    Reason = isCrossCompiled(T.Flags) ? Failure.Reason
+    Reason = isCrossCompiled(T.Flags) ? Failure.reason()
                                       : "the program cannot be compiled";
     return false;
   }
@@ -407,7 +407,7 @@ bool Replay::has(StringRef Name, ArrayRef<std::string> Checks,
   return Known->second.empty();
 }
 
-bool Replay::isIndependentOfStubs(const Answer &A, const SourceLine &At) {
+bool Replay::isIndependentOfStubs(const EngineAlarm &A, const SourceLine &At) {
   if (!has("unread", sanitizerFlags(Sanitize::AddressesAndContinue), Runtime))
     return false;
   Replayed Seen;
@@ -419,7 +419,7 @@ bool Replay::isIndependentOfStubs(const Answer &A, const SourceLine &At) {
          none_of(Seen.Steps, [](const Step &S) { return S.Where.IsAssumed; });
 }
 
-Replayed Replay::run(const Answer &A, bool IsGuess) {
+Replayed Replay::run(const EngineAlarm &A, bool IsGuess) {
   const Task &T = S.T;
   Replayed R;
   for (const Input &I : A.Inputs) {
@@ -511,7 +511,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   return IsGuess ? R : runWithoutAddressSanitizer(A, std::move(R));
 }
 
-Replayed Replay::runWithoutAddressSanitizer(const Answer &A, Replayed R) {
+Replayed Replay::runWithoutAddressSanitizer(const EngineAlarm &A, Replayed R) {
   const Task &T = S.T;
   Undefined U;
   Replayed Seen;

@@ -14,7 +14,7 @@
 
 #include "driver/adapters/Engine.h"
 #include "driver/execution/ProgramInputs.h"
-#include "driver/support/Serialize.h"
+#include "shared/Serialize.h"
 #include <map>
 
 namespace transver {
@@ -113,17 +113,17 @@ public:
   explicit Replay(Session &S) : S(S) {}
   /// Replays \p A. If \p IsGuess, the inputs are speculative and the fallback
   /// builds without AddressSanitizer are skipped.
-  Replayed run(const Answer &A, bool IsGuess = false);
+  Replayed run(const EngineAlarm &A, bool IsGuess = false);
   /// Returns true if the violation at \p At, which run() confirmed for the
   /// alarm \p A, does not depend on how undefined functions behave, except that
   /// they return new allocations (runtime/replay/stub-results.h).
-  bool isIndependentOfStubs(const Answer &A, const SourceLine &At);
+  bool isIndependentOfStubs(const EngineAlarm &A, const SourceLine &At);
 
 private:
   /// The last step of run(). Non-termination needs it, because the sanitizer's
   /// quarantine of freed memory prevents program states from repeating. Returns
   /// \p R with a reason if the alarm is not confirmed.
-  Replayed runWithoutAddressSanitizer(const Answer &A, Replayed R);
+  Replayed runWithoutAddressSanitizer(const EngineAlarm &A, Replayed R);
   /// Builds the executable \p Name with the flags \p Checks, once. Returns true
   /// on success.
   bool has(llvm::StringRef Name, llvm::ArrayRef<std::string> Checks,

@@ -14,7 +14,7 @@ namespace transver {
 extern const char report_steps_ia[], report_ways_ia[];
 
 Replayed traceAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
-                    const Answer &A, const TemporaryDirectory &Dir,
+                    const EngineAlarm &A, const TemporaryDirectory &Dir,
                     Traced Detail) {
   const bool IsAll = Detail == Traced::Steps;
   const std::string Steps = Dir.file("steps.ia");
@@ -29,7 +29,7 @@ Replayed traceAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
   const std::string Own = Dir.file(IsAll ? "trace" : "ways");
   (void)sys::fs::create_directory(Own);
   Session S(T, Own, Limits{after(120)});
-  Answer Again = A;
+  EngineAlarm Again = A;
   // The alarm must be confirmed by this replay, not by the engine's execution.
   Again.RanNatively = false;
   return Replay(S).run(Again);

@@ -16,7 +16,7 @@ enum class Traced { Steps, Branches };
 /// trace. The result is unconfirmed if that variant cannot be built or shows no
 /// violation.
 Replayed traceAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
-                    const Answer &A, const TemporaryDirectory &Dir,
+                    const EngineAlarm &A, const TemporaryDirectory &Dir,
                     Traced Detail);
 
 } // namespace transver

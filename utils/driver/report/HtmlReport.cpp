@@ -13,6 +13,7 @@
 #include "driver/support/Paths.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
+#include "shared/TextFile.h"
 #include "transver/Config.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/JSON.h"
@@ -198,7 +199,7 @@ json::Array automata(ArrayRef<std::string> PluginArgs) {
       if (auto Buffer = propertyText(Arg))
         Text.Buffers.push_back(std::move(Buffer));
     } else if (Arg.consume_front("automaton=")) {
-      if (auto Buffer = MemoryBuffer::getFile(Arg))
+      if (auto Buffer = readTextFile(Arg))
         Text.Buffers.push_back(std::move(*Buffer));
     }
     if (Text.Buffers.empty())

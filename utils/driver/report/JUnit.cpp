@@ -14,6 +14,9 @@ static std::string xml(StringRef Text) {
   for (char &C : Clean)
     if (static_cast<unsigned char>(C) < ' ' && C != '\n' && C != '\t')
       C = '?';
+  for (const char *NoCharacter : {"\uFFFE", "\uFFFF"})
+    for (size_t At; (At = Clean.find(NoCharacter)) != Clean.npos;)
+      Clean.replace(At, 3, "?");
   raw_string_ostream OS(Result);
   printHTMLEscaped(Clean, OS);
   return OS.str();

@@ -7,6 +7,7 @@
 #include "driver/support/Paths.h"
 #include "shared/LineMarker.h"
 #include "shared/OwnFiles.h"
+#include "shared/Shell.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/ScopeExit.h"
 #include "llvm/ADT/SmallString.h"
@@ -15,6 +16,7 @@
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/raw_ostream.h"
+#include <unistd.h>
 
 using namespace llvm;
 
@@ -163,7 +165,7 @@ bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
   Program += Main;
 
   const Event *Last = V.Alarm.Events.empty() ? nullptr : &V.Alarm.Events.back();
-  std::string Text = "// " + V.Property + " is violated";
+  std::string Text = V.Property + " is violated";
   if (Last && Last->Where.Line)
     Text += " at " + sys::path::filename(Last->Where.File).str() + ":" +
             std::to_string(Last->Where.Line) + ": " + Last->Operation;
@@ -172,15 +174,20 @@ bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
       sanitizerFlags({Sanitize::Usual, Sanitize::StopAtFirst}, {"-g"});
   std::string Own;
   for (const std::string &Flag : Request.ClangFlags)
-    Own += " " + Flag;
-  Text += ".\n//\n//     clang " + join(Flags, " ") + Own + " " + Name +
-          " && timeout 10 ./a.out\n//\n// fails until the violation is "
-          "fixed.\n// " +
-          Signature + "\n";
+    Own += " " + shellWord(Flag);
+  Text += ".\n\n    clang " + join(Flags, " ") + Own + " " +
+          shellWord((Name[0] == '-' ? "./" : "") + Name) +
+          " && timeout 10 ./a.out\n\nfails until the violation is fixed.\n" +
+          Signature;
+  Text = asLineComment(Text);
   if (HasEntry)
     Text += "#define main main_of_program\n";
-  for (const std::string &File : Request.Files)
-    Text += "#include \"" + includeFrom(Path, File) + "\"\n";
+  for (const std::string &File : Request.Files) {
+    const std::string Header = includeFrom(Path, File);
+    if (StringRef(Header).find_first_of("\"\n\r") != StringRef::npos)
+      return None("#include cannot spell the path of the program");
+    Text += "#include \"" + Header + "\"\n";
+  }
   if (HasEntry)
     Text += "#undef main\n";
   Text += "\n" + inputs(P, V, Program);
@@ -191,7 +198,7 @@ bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
 
   // Compile the test in the directory where it will be stored, because its
   // #include paths are relative to that directory.
-  const std::string New = (Path + ".new.c").str();
+  const std::string New = (Path + ".new-" + Twine(getpid()) + ".c").str();
   if (!checkWritable(Path) || !writeFile(New, Text))
     return false;
   auto Bury = make_scope_exit([&] { (void)sys::fs::remove(New); });

@@ -6,6 +6,7 @@
 #include "driver/report/HtmlReport.h"
 #include "driver/report/LoopReport.h"
 #include "driver/support/Defaults.h"
+#include "shared/OwnFiles.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -30,13 +31,30 @@ std::string pathOfPage(const CheckRequest &Request, std::string Property) {
   return sys::path::stem(Request.Files[0]).str() + "." + Property + ".html";
 }
 
+static bool HasReported = false;
+
 static bool writeFormats(const CheckRequest &Request,
-                         ArrayRef<TargetResult> All, const json::Value &JSON) {
+                         ArrayRef<TargetResult> All, const json::Value &JSON,
+                         bool HasFailed) {
   const OutputRequest &To = Request.Output;
+  HasReported = true;
+  HasFailed |= stopSignal() || hasFilledDisk();
   return (To.JSON.empty() ||
           writeFile(To.JSON, formatv("{0:2}\n", JSON).str())) &&
-         (To.SARIF.empty() || writeFile(To.SARIF, asSARIF(Request, All))) &&
+         (To.SARIF.empty() ||
+          writeFile(To.SARIF, asSARIF(Request, All, HasFailed))) &&
          (To.JUnit.empty() || writeFile(To.JUnit, asJUnit(Request, All)));
+}
+
+void reportFailedRun(const CheckRequest &Request) {
+  const OutputRequest &To = Request.Output;
+  if (HasReported)
+    return;
+  if (!To.SARIF.empty())
+    (void)writeFile(To.SARIF, asSARIF(Request, {}, /*HasFailed=*/true));
+  for (const std::string &Earlier : {To.JSON, To.JUnit})
+    if (isOwnFile(Earlier) && !sys::fs::is_symlink_file(Earlier))
+      (void)sys::fs::remove(Earlier);
 }
 
 static std::string pathOfOverview(const CheckRequest &Request, StringRef Stem) {
@@ -55,6 +73,8 @@ static bool writeOverview(StringRef Path, StringRef Page) {
 int reportTarget(const CheckRequest &Request, const TargetResult &Target) {
   if (Request.checksDefaults())
     printSummary(Request, Target);
+  if (Request.Output.HasOpenResult && Target.worst().S == IsTrue)
+    return IsTrue;
   json::Array Properties;
   for (const PropertyResult &R : Target.Properties) {
     if (!R.Page.empty() && !writeFile(R.PagePath, R.Page))
@@ -66,7 +86,8 @@ int reportTarget(const CheckRequest &Request, const TargetResult &Target) {
                           : json::Object{{"verdict", nameOf(Target.worst().S)},
                                          {"properties", std::move(Properties)}};
   addExcluded(Request, JSON);
-  if (!writeFormats(Request, Target, std::move(JSON)))
+  if (!writeFormats(Request, Target, std::move(JSON),
+                    Target.worst().S == IsError))
     return IsError;
   if (Request.Output.NeedsPages && Request.checksDefaults()) {
     json::Array Rows;
@@ -133,21 +154,22 @@ int reportFunctions(const CheckRequest &Request,
   json::Array JSON;
   for (const TargetResult &F : Sorted)
     JSON.push_back(asJSON(F));
-  if (!writeFormats(Request, Sorted, std::move(JSON)) ||
-      (Request.Output.NeedsPages &&
-       !writeFunctionPages(Request, Sorted, SourceRoot)))
-    return IsError;
-  if (All.empty())
-    return IsTrue;
   const auto IsUnchecked = [](const TargetResult &F) {
     return ((F.Properties.empty() ||
              F.isUnknownFor(UnknownReason::NotChecked)) &&
             !F.CoveredPercent) ||
            F.isUnknownFor(UnknownReason::Unsupported);
   };
+  const bool HasFailed = !All.empty() && all_of(All, IsUnchecked);
+  if (!writeFormats(Request, Sorted, std::move(JSON), HasFailed) ||
+      (Request.Output.NeedsPages &&
+       !writeFunctionPages(Request, Sorted, SourceRoot)))
+    return IsError;
+  if (All.empty())
+    return IsTrue;
   outs().flush();
-  return all_of(All, IsUnchecked) ? reportErrorStatus("no function was checked")
-                                  : Sorted[0].status();
+  return HasFailed ? reportErrorStatus("no function was checked")
+                   : Sorted[0].status();
 }
 
 } // namespace transver

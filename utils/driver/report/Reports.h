@@ -42,10 +42,13 @@ llvm::json::Object asJSON(const PropertyResult &R, bool IsForPage = false);
 llvm::json::Object asJSON(const TargetResult &Function, bool IsForPage = false);
 /// Returns SARIF 2.1.0, with code flows for violations.
 std::string asSARIF(const CheckRequest &Request,
-                    llvm::ArrayRef<TargetResult> All);
+                    llvm::ArrayRef<TargetResult> All, bool HasFailed = false);
 /// Returns a test suite for each target, with a test case for each property.
 std::string asJUnit(const CheckRequest &Request,
                     llvm::ArrayRef<TargetResult> All);
+
+/// After a run that has failed, keeps earlier reports from passing for its own.
+void reportFailedRun(const CheckRequest &Request);
 
 } // namespace transver
 

@@ -8,6 +8,7 @@
 #include "driver/report/Reports.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
+#include "shared/TextFile.h"
 #include "transver/Config.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -114,7 +115,7 @@ private:
   std::string about(StringRef Name) const {
     for (const auto &[Value, IsAutomaton] : Request.Properties)
       if (IsAutomaton && sys::path::stem(Value) == Name)
-        if (auto File = MemoryBuffer::getFile(Value))
+        if (auto File = readTextFile(Value))
           return aboutProperty((*File)->getBuffer());
     auto Text = propertyText(Name);
     return Text ? aboutProperty(Text->getBuffer()) : "";
@@ -208,15 +209,29 @@ json::Object propertyBag(const PropertyResult &R) {
   return Bag;
 }
 
-/// \p File stands in for an unknown location.
-json::Object violation(StringRef File, const PropertyResult &V, Rules &Known,
-                       Locator &P) {
+/// Returns the location of the call in \p Function that leads to the violation \p V.
+std::optional<json::Object> failingCall(StringRef Function,
+                                        const PropertyResult &V, Locator &P) {
+  const json::Array Steps = stepsOf(V.Alarm);
+  for (const json::Value &Each : reverse(Steps))
+    if (const json::Object &Step = *Each.getAsObject();
+        textOf(Step, "function") == Function) {
+      if (textOf(Step, "kind") != "call")
+        break;
+      return P.at(textOf(Step, "file"), numberOf(Step, "line"),
+                  numberOf(Step, "column"));
+    }
+  return std::nullopt;
+}
+
+json::Object violation(const TargetResult &Target, const PropertyResult &V,
+                       Rules &Known, Locator &P) {
   json::Object Found{{"level", V.Confirmed ? "error" : "warning"},
                      {"properties", propertyBag(V)}};
   const bool HasPlace =
       !V.Alarm.Events.empty() && V.Alarm.Events.back().Where.Line;
   std::string Rule = V.Property, Text;
-  json::Object Where = P.at(File);
+  json::Object Where = P.at(Target.File);
   json::Array Related;
   if (!V.Alarm.Events.empty()) {
     const Counterexample::Event &E = V.Alarm.Events.back();
@@ -229,6 +244,13 @@ json::Object violation(StringRef File, const PropertyResult &V, Rules &Known,
       Where = P.at(E.Where.File, E.Where.Line, E.Column);
       if (!E.Where.Function.empty())
         Where["logicalLocations"] = logicalLocations(E.Where);
+    }
+    // A review shows only the results on changed lines, and the callee may be right.
+    if (auto Call = Target.Name.empty() || Target.Name == "main"
+                        ? std::nullopt
+                        : failingCall(Target.Name, V, P)) {
+      Where["message"] = message(Text);
+      Related.push_back(std::exchange(Where, std::move(*Call)));
     }
     for (const auto &[Place, Note] : E.Notes) {
       json::Object Location = P.at(Place.File, Place.Line);
@@ -278,7 +300,8 @@ json::Object loopResult(const ListedLoop &Listed, Rules &Known, Locator &P) {
 
 } // namespace
 
-std::string asSARIF(const CheckRequest &Request, ArrayRef<TargetResult> All) {
+std::string asSARIF(const CheckRequest &Request, ArrayRef<TargetResult> All,
+                    bool HasFailed) {
   Locator P;
   Rules Known(Request);
   json::Array Violations, Others;
@@ -289,12 +312,12 @@ std::string asSARIF(const CheckRequest &Request, ArrayRef<TargetResult> All) {
     // Several functions may reach the same violation.
     for (const PropertyResult *R : Faults)
       if (Reported.insert(R->Property + R->summary().str()).second)
-        Violations.push_back(violation(Target.File, *R, Known, P));
+        Violations.push_back(violation(Target, *R, Known, P));
     const std::string Subject = Target.Name.empty() ? "" : Target.Name + ": ";
     for (const PropertyResult &R : Target.Properties)
       if (R.S != IsFalse)
         Others.push_back(json::Object{
-            {"level", "note"},
+            {"level", R.S == IsError ? "error" : "note"},
             {"message",
              message(Subject + R.Property +
                      (R.S == IsTrue ? " is proved: " : " is unknown: ") +
@@ -315,7 +338,7 @@ std::string asSARIF(const CheckRequest &Request, ArrayRef<TargetResult> All) {
       {"columnKind", "unicodeCodePoints"},
       {"originalUriBaseIds", P.directories()},
       {"invocations", json::Array{json::Object{
-                          {"executionSuccessful", true},
+                          {"executionSuccessful", !HasFailed},
                           {"toolExecutionNotifications", std::move(Others)}}}},
       {"results", std::move(Violations)}};
   json::Value File =

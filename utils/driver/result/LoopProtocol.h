@@ -1,15 +1,15 @@
 //===- LoopProtocol.h - Questions and results about loops -------*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// `transver-precond --loops REQUEST ANSWER` reads a LoopRequest and writes a vector
-// of FunctionTermination. utils/engines/precond/loops/Termination.h explains how.
+// `transver-loop-prover REQUEST ANSWER` reads a LoopRequest and writes a vector
+// of FunctionTermination. utils/engines/loops/analysis/Termination.h explains how.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_RESULT_LOOPPROTOCOL_H
 #define TRANSVER_DRIVER_RESULT_LOOPPROTOCOL_H
 
-#include "driver/support/Serialize.h"
+#include "shared/Serialize.h"
 
 namespace transver {
 
@@ -60,7 +60,7 @@ struct LoopRequest {
   double Seconds = 0;
   bool IncludesCallees =
       true;             ///< If false, only the results in Loops are useful.
-  std::string AuditDir; ///< If not empty, see engines/precond/loops/Audit.h.
+  std::string AuditDir; ///< If not empty, see engines/loops/analysis/Audit.h.
   TRANSVER_FIELDS(Units, Functions, Driver, Jobs, Seconds, IncludesCallees,
                   AuditDir)
 };

@@ -137,14 +137,11 @@ std::vector<const PropertyResult *> TargetResult::violations() const {
 }
 
 std::vector<std::string> TargetResult::preconditions() const {
-  std::multimap<unsigned, std::string> ByRank;
+  std::vector<std::string> All;
   for (const PropertyResult &R : Properties)
     for (const Precondition &Each : R.Preconditions)
-      ByRank.emplace(Each.Rank, Each.Condition);
-  std::vector<std::string> All;
-  for (const std::string &Each : make_second_range(ByRank))
-    if (!is_contained(All, Each))
-      All.push_back(Each);
+      if (!is_contained(All, Each.Condition))
+        All.push_back(Each.Condition);
   return All;
 }
 

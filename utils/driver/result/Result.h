@@ -8,9 +8,9 @@
 //
 // To add a field, declare it, and list it in TRANSVER_FIELDS and in details() of
 // Result.cpp. All reports then show it; an overview shows the value of its worst
-// property. Results are made in portfolio/Verdict.cpp and
-// commands/CheckProgram.cpp (programs), check/Modular.cpp (functions) and
-// check/LibraryCheck.cpp (fuzzed libraries). setUnknown() resets all fields.
+// property. Results are made in portfolio/Verdict.cpp (programs),
+// functions/Loops.cpp (loops) and fuzzing/BugReports.cpp (fuzzed libraries).
+// setUnknown() resets all fields.
 //
 //===----------------------------------------------------------------------===//
 
@@ -53,8 +53,7 @@ struct Precondition {
   std::string Condition;
   Remark Else;           ///< The violation that the condition prevents.
   std::string Automaton; ///< The automaton that reports that violation.
-  unsigned Rank = 0;     ///< Orders the preconditions of all properties.
-  TRANSVER_FIELDS(Condition, Else, Automaton, Rank)
+  TRANSVER_FIELDS(Condition, Else, Automaton)
 };
 
 /// Why a result is unknown. A later reason deserves more attention.
@@ -64,7 +63,6 @@ enum class UnknownReason {
   OldViolation,   ///< It is violated, but also before the change under review.
   Unconfirmed,    ///< One prover has a proof, but two are required.
   Undecided,      ///< The engines gave up, or ran out of time.
-  Suspected,      ///< A prover has a counterexample that no execution confirms.
   CandidateBug,   ///< A public function needs an inadmissible precondition.
   NotChecked,     ///< No engine had its turn.
 };
@@ -88,9 +86,10 @@ struct PropertyResult {
   Status S = IsUnknown;
   /// Which engine decided, or why none did. The main obstacle comes first.
   std::vector<Remark> Notes;
-  std::string Engine;           ///< The deciding engine, or empty.
-  double Seconds = 0;           ///< The time that it took.
-  std::vector<CheckSite> Sites; ///< As the static analyses left them.
+  std::string Engine;                 ///< The deciding engine, or empty.
+  double Seconds = 0;                 ///< The time that it took.
+  std::vector<CheckSite> Sites;       ///< As the static analyses left them.
+  std::vector<unsigned> IgnoredLines; ///< Those with suppressed checks.
   FuzzingProgress Tested;
   std::string Page, PagePath; ///< The HTML report, if one is requested.
 
@@ -113,9 +112,9 @@ struct PropertyResult {
   UnknownReason Reason = UnknownReason::Undecided;
   std::string NextStep; ///< What is most likely to decide the property.
 
-  TRANSVER_FIELDS(Property, S, Notes, Engine, Seconds, Sites, Tested, Page,
-                  Assumes, Preconditions, SecondProver, Alarm, Confirmed,
-                  Reproducer, Test, MoreViolations, Reason, NextStep)
+  TRANSVER_FIELDS(Property, S, Notes, Engine, Seconds, Sites, IgnoredLines,
+                  Tested, Page, Assumes, Preconditions, SecondProver, Alarm,
+                  Confirmed, Reproducer, Test, MoreViolations, Reason, NextStep)
 
   /// Returns the nonempty fields that need no layout of their own.
   std::vector<ResultDetail> details() const;

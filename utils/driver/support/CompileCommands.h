@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // A compilation database (compile_commands.json, written by CMake, Meson or
-// Bear) lists the command for each file of a build. Only the flags that affect
-// parsing are kept: macros, include paths, language and target.
+// Bear) lists the command for each file of a build. Clang's reader splits the
+// commands, and Clang's option table says what each word is. Options for outputs are
+// dropped. Paths are resolved as in the entry's directory, because one run mixes
+// the flags of several entries with the user's. `__FILE__` keeps the build's spelling.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,6 +13,8 @@
 #define TRANSVER_DRIVER_SUPPORT_COMPILECOMMANDS_H
 
 #include "driver/support/Request.h"
+#include <map>
+#include <set>
 
 namespace transver {
 
@@ -21,6 +25,8 @@ struct CompileCommand {
   std::vector<std::string> Compiler; ///< The words that precede the flags.
   std::string Directory;
   std::string Output; ///< Empty if the command does not name it.
+  /// How the command spells File, and the directories of headers.
+  std::map<std::string, std::string> Spellings;
 };
 
 bool isCXXFile(llvm::StringRef File);
@@ -35,6 +41,11 @@ inline bool isOtherLanguage(llvm::StringRef File) {
 /// files expanded.
 std::vector<std::string> splitCommandLine(llvm::StringRef Line,
                                           llvm::StringRef Dir);
+
+/// Returns the flags with which `__FILE__` is what it is in \p Command, although
+/// Clang knows the source file as \p File.
+std::vector<std::string> fileMacroFlags(const CompileCommand &Command,
+                                        llvm::StringRef File);
 
 /// Returns the path of the database that \p Source names, or an empty string.
 std::string databaseOf(const Compilation &Source);
@@ -55,8 +66,13 @@ readCompileCommands(llvm::StringRef Database);
 /// records for the input files. If \p Source has no input file, or the database
 /// itself is the input, all C files in the database become the inputs. The
 /// files form one program and must have the same flags. Reports an error and
-/// returns false on failure.
-bool useCompileCommands(Compilation &Source);
+/// returns false on failure. \p Configurations receives the number of ways in which
+/// the build compiles them; Source.Configuration selects one.
+bool useCompileCommands(Compilation &Source, size_t *Configurations = nullptr);
+
+/// Returns what may distinguish two compilations of one file. A macro that is a string, or that
+/// tells a static from a shared build, counts only if the file itself mentions it.
+std::set<std::string> configurationOf(const Compilation &Source);
 
 /// Sets \p Files to the database's C files if \p Source has no input or the
 /// database is the input. Reports an error and returns false on failure.

@@ -4,15 +4,11 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_FILES_H
 #define TRANSVER_DRIVER_SUPPORT_FILES_H
 
-#include "llvm/ADT/StringRef.h"
+#include "shared/OutputFiles.h"
 #include "llvm/Support/JSON.h"
 #include <optional>
-#include <system_error>
 
 namespace transver {
-
-/// Atomically replaces the file \p Path with \p Text.
-std::error_code writeWholeFile(llvm::StringRef Path, llvm::StringRef Text);
 
 /// Returns the JSON object in the file \p Path, or an empty object on error.
 llvm::json::Object objectIn(llvm::StringRef Path);

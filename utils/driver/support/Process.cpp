@@ -7,6 +7,7 @@
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/JSON.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Program.h"
 #include <cerrno>
@@ -213,12 +214,34 @@ std::string describe(const ProcessStatus &E) {
   return {};
 }
 
+/// Set once a temporary directory has run out of space.
+static std::atomic<bool> IsDiskFull;
+
+static bool isFull(StringRef Dir) {
+  const ErrorOr<sys::fs::space_info> Space = sys::fs::disk_space(Dir);
+  return Space && Space->capacity && Space->available < 4096;
+}
+
+bool hasFilledDisk() { return IsDiskFull; }
+
 std::error_code TemporaryDirectory::create() {
-  SmallString<128> Made;
-  std::error_code Error = sys::fs::createUniqueDirectory("transver", Made);
-  if (!Error)
-    Path = Made.str().str();
-  return Error;
+  SmallString<128> Parent;
+  sys::path::system_temp_directory(/*ErasedOnReboot=*/true, Parent);
+  (void)sys::fs::make_absolute(Parent);
+  // Clang replaces each `%` in a temporary path, and options end at a colon or a comma.
+  if (!json::isUTF8(Parent) ||
+      Parent.find_first_of("%:,'\"\\ \t\n") != StringRef::npos)
+    if (sys::fs::can_write(P_tmpdir) && sys::fs::is_directory(Parent))
+      Parent = P_tmpdir;
+  if (isFull(Parent)) {
+    IsDiskFull = true;
+    return std::make_error_code(std::errc::no_space_on_device);
+  }
+  std::string Made = (Parent.str().rtrim('/') + "/transver-XXXXXX").str();
+  if (!mkdtemp(Made.data()))
+    return {errno, std::generic_category()};
+  Path = Made;
+  return {};
 }
 
 bool TemporaryDirectory::createOrReport() {
@@ -245,8 +268,11 @@ static void removeTree(StringRef Path) {
 }
 
 TemporaryDirectory::~TemporaryDirectory() {
-  if (!Path.empty())
-    removeTree(Path);
+  if (Path.empty())
+    return;
+  if (isFull(Path))
+    IsDiskFull = true;
+  removeTree(Path);
 }
 
 std::string TemporaryDirectory::file(StringRef Name) const {

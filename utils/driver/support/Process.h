@@ -13,7 +13,7 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_PROCESS_H
 #define TRANSVER_DRIVER_SUPPORT_PROCESS_H
 
-#include "driver/support/Serialize.h"
+#include "shared/Serialize.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 #include <atomic>
@@ -160,6 +160,9 @@ private:
   std::optional<std::string> PreviousDir; ///< The value of TMPDIR to restore.
   TemporaryDirectory Dir;
 };
+
+/// Returns true if a TemporaryDirectory has been without space. Any file in it may have been cut.
+bool hasFilledDisk();
 
 } // namespace transver
 

@@ -44,6 +44,16 @@ bool checkInputFiles(const Compilation &Source) {
   return true;
 }
 
+bool checkNoStreams(const Compilation &Source) {
+  for (const std::string &File : Source.Files)
+    if (bool IsStream = false;
+        File == "-" || (!sys::fs::is_other(File, IsStream) && IsStream))
+      return reportFailure("cannot read the program from " +
+                           (File == "-" ? "standard input" : "'" + File + "'") +
+                           ": this command reads it more than once");
+  return true;
+}
+
 StringRef Specification::pluginArg(StringRef Name) const {
   for (const StringRef Arg : reverse(PluginArgs))
     if (Arg.split('=').first == Name)

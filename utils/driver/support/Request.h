@@ -13,7 +13,7 @@
 
 #include "driver/support/Messages.h"
 #include "driver/support/Process.h"
-#include "driver/support/Serialize.h"
+#include "shared/Serialize.h"
 
 namespace transver {
 
@@ -22,6 +22,7 @@ struct Compilation {
   std::vector<std::string> Files, ClangFlags;
   std::string Clang;    ///< The argument of clangPath().
   std::string Database; ///< A compilation database or its directory, or empty.
+  size_t Configuration = 0; ///< From 1, if one of several has been chosen.
   TRANSVER_FIELDS(Files, ClangFlags, Clang, Database)
 };
 
@@ -31,6 +32,10 @@ bool hasOneInput(const Compilation &Source, llvm::StringRef Command);
 /// Returns true if Clang will treat all input files as source files. Otherwise
 /// reports the first that Clang would silently pass to the linker.
 bool checkInputFiles(const Compilation &Source);
+
+/// For the commands that read the program more than once. Reports an error and returns
+/// false if an input is a stream, which would be empty the second time.
+bool checkNoStreams(const Compilation &Source);
 
 /// Everything besides the program that determines the right verdict.
 struct Specification {
@@ -60,7 +65,8 @@ struct Specification {
 
 /// How the verdict is sought.
 struct Strategy {
-  /// The names of engines, and the command lines of custom ones.
+  /// The words of `--engine` (portfolio/EngineSelection.h), and the command lines
+  /// of custom engines.
   std::vector<std::string> Engines, EngineCommands;
   /// Candidates for a proof: `invariant`, `ranking-function` or `candidates`,
   /// each with its text or file.
@@ -73,11 +79,6 @@ struct Strategy {
 
   bool namesEngines() const {
     return !Engines.empty() || !EngineCommands.empty();
-  }
-  /// Returns true if \p Name is the only engine. The default is `auto`.
-  bool usesOnly(llvm::StringRef Name) const {
-    return EngineCommands.empty() && Engines.size() <= 1 &&
-           Name == (Engines.empty() ? "auto" : Engines[0]);
   }
 };
 
@@ -92,7 +93,9 @@ struct OutputRequest {
   bool ListsFunctions = false, ListsWarnings = false;
   bool ListsLoops = false; ///< Print all loops, not just the suspicious ones.
   bool UsesCompetitionWords = false; ///< Print SV-COMP's `true` and `false`.
-  TRANSVER_FIELDS(NeedsPages, NeedsSteps)
+  /// The reports of another configuration say `unknown`. A proof does not replace them.
+  bool HasOpenResult = false;
+  TRANSVER_FIELDS(Test, NeedsPages, NeedsSteps)
 };
 
 /// The engine limits given on the command line.
@@ -141,11 +144,6 @@ struct CheckRequest : Compilation, Specification, Strategy {
   Clock::time_point deadline(double DefaultSeconds = ProgramSeconds) const {
     return Start + std::chrono::milliseconds(
                        int64_t(1000 * Seconds.value_or(DefaultSeconds)));
-  }
-  /// Returns true if a library may be fuzzed through a generated harness.
-  bool fuzzesLibraries() const {
-    return !AllowsAnyPrecondition &&
-           (usesOnly("auto") || usesOnly("libfuzzer"));
   }
   /// Returns Jobs, or else the number of cores.
   unsigned jobs() const;

@@ -5,6 +5,7 @@
 #define TRANSVER_DRIVER_SUPPORT_STRINGUTILS_H
 
 #include "automaton/PropertyFinder.h"
+#include "shared/Serialize.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/JSON.h"
 #include <map>
@@ -18,8 +19,10 @@ inline std::string utf8(llvm::StringRef Text) {
 
 /// Returns the string member \p Key of \p O, or an empty string.
 inline std::string textOf(const llvm::json::Object &O, llvm::StringRef Key) {
-  auto Text = O.getString(Key);
-  return Text ? Text->str() : std::string();
+  std::string Text;
+  if (const llvm::json::Value *Member = O.get(Key))
+    serialization::read(*Member, Text);
+  return Text;
 }
 
 /// Returns the integer member \p Key of \p O, or 0.

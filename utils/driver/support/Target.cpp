@@ -3,7 +3,7 @@
 
 #include "driver/support/Target.h"
 #include "driver/support/Paths.h"
-#include "harness/api/Names.h"
+#include "shared/Wildcards.h"
 #include "llvm/Config/llvm-config.h"
 
 using namespace llvm;
@@ -11,10 +11,11 @@ using namespace llvm;
 namespace transver {
 
 bool takesSeparateValue(StringRef Flag) {
-  return api::matches(
+  return matchesAny(
       Flag, "-D -U -I -L -l -T -B -x -u -z -o -MF -MT -MQ -MJ -isystem -iquote "
             "-idirafter -include -include-pch -imacros -isysroot --sysroot "
-            "-iprefix -iwithprefix -resource-dir -target -arch -mllvm -X* "
+            "-iprefix -iwithprefix -iwithprefixbefore -ivfsoverlay "
+            "-resource-dir -target -arch -mllvm -X* "
             "--param -specs --specs --config -dumpbase -dumpbase-ext -dumpdir");
 }
 
@@ -24,7 +25,7 @@ std::vector<std::string> selectFlags(ArrayRef<std::string> Flags,
   while (!Flags.empty()) {
     const ArrayRef<std::string> One =
         Flags.take_front(1 + takesSeparateValue(Flags[0]));
-    if (api::matches(One[0], Patterns) == Matching)
+    if (matchesAny(One[0], Patterns) == Matching)
       append_range(Selected, One);
     Flags = Flags.drop_front(One.size());
   }
@@ -63,9 +64,9 @@ void addPreprocessorFlags(ArrayRef<std::string> Flags,
     std::string Flag = Flags[I];
     if (takesSeparateValue(Flag) && I + 1 < Flags.size())
       Flag += Flags[++I];
-    if (!is_contained(To, Flag) && !api::matches(Flag, "-mllvm*") &&
-        api::matches(Flag,
-                     "-I* -D* -U* -i* -m* -f*-char -fshort-* -fpack* -fms-*"))
+    if (!is_contained(To, Flag) && !matchesAny(Flag, "-mllvm*") &&
+        matchesAny(Flag,
+                   "-I* -D* -U* -i* -m* -f*-char -fshort-* -fpack* -fms-*"))
       To.push_back(Flag);
   }
 }

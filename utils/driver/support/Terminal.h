@@ -10,7 +10,7 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_TERMINAL_H
 #define TRANSVER_DRIVER_SUPPORT_TERMINAL_H
 
-#include "driver/support/Serialize.h"
+#include "shared/Serialize.h"
 #include "llvm/ADT/StringRef.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/raw_ostream.h"

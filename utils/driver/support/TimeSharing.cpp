@@ -18,13 +18,12 @@ using namespace llvm;
 
 namespace transver {
 
-void TimeSharing::set(int Id, int Nice) {
+void TimeSharing::set(int Id, double Weight) {
   // A newcomer has no claim to the time before it came.
   double Least = Clients.empty() ? 0 : HUGE_VAL;
   for (const Client &C : make_second_range(Clients))
     Least = std::min(Least, C.Used);
-  Clients.try_emplace(Id, Client{Least}).first->second.Cost =
-      std::pow(1.25, Nice);
+  Clients.try_emplace(Id, Client{Least}).first->second.Cost = 1 / Weight;
 }
 
 std::vector<int> TimeSharing::advance(double Now) {
@@ -107,7 +106,7 @@ JobLimit::~JobLimit() {
 bool JobLimit::tick(int Process, int Nice) {
   const std::lock_guard<std::mutex> Held(AllJobs.Lock);
   if (std::optional<TimeSharing> &Turns = AllJobs.Turns) {
-    Turns->set(Process, Nice);
+    Turns->set(Process, TimeSharing::weightOf(Nice));
     AllJobs.Suspended.try_emplace(Process);
     AllJobs.reschedule(*Turns);
     return !AllJobs.Suspended[Process].empty();

@@ -11,6 +11,7 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_TIMESHARING_H
 #define TRANSVER_DRIVER_SUPPORT_TIMESHARING_H
 
+#include <cmath>
 #include <map>
 #include <vector>
 
@@ -25,9 +26,10 @@ public:
 
   explicit TimeSharing(unsigned Jobs) : Jobs(Jobs) {}
 
-  /// Adds a waiting client, or changes its priority. As in Linux, each step of
-  /// \p Nice costs a fifth of the share.
-  void set(int Id, int Nice);
+  /// Adds a waiting client, or changes its share, which is in proportion to \p Weight.
+  void set(int Id, double Weight);
+  /// As in Linux, each step of \p Nice costs a fifth of the share.
+  static double weightOf(int Nice) { return std::pow(0.8, Nice); }
   void remove(int Id) { Clients.erase(Id); }
   /// Charges the running clients up to \p Now, and returns those to run next.
   std::vector<int> advance(double Now);

@@ -9,7 +9,7 @@
 #include "driver/support/Paths.h"
 #include "driver/support/Target.h"
 #include "driver/support/Terminal.h"
-#include "harness/api/Names.h"
+#include "shared/Wildcards.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/BinaryFormat/Magic.h"
 #include "llvm/Support/FileSystem.h"
@@ -26,8 +26,9 @@ using FlagList = std::vector<std::string>;
 
 /// Flags that both compilers read alike, and that do not affect the target.
 constexpr char PortableFlags[] =
-    "-D* -U* -I* -isystem* -iquote* -idirafter* -include* -imacros* -Wp,* -x* "
-    "-Xpreprocessor -Xclang -l* -L* -Wl,* -Xlinker *.a *.so";
+    "-D* -U* -I* -isystem* -iquote* -idirafter* -include* -imacros* -iprefix "
+    "-iwithprefix* -x* "
+    "-Xclang -l* -L* -Wl,* -Xlinker *.a *.so";
 /// Flags for diagnostics and for other outputs. They are dropped silently.
 constexpr char DiagnosticFlags[] =
     "-W* -pedantic* --pedantic* -g* -pipe -save-temps* -dump* -Xassembler -T* "
@@ -118,7 +119,7 @@ private:
     const std::string Path = realPath(Found ? *Found : "");
     file_magic Kind;
     if (Compiler.size() > 1 ||
-        !api::matches(sys::path::filename(Path), "*gcc* clang*") ||
+        !matchesAny(sys::path::filename(Path), "*gcc* clang*") ||
         identify_magic(Path, Kind) || Kind == file_magic::unknown)
       return std::nullopt;
     CacheKey Key("compiler");
@@ -205,7 +206,7 @@ private:
     const ErrorOr<std::string> Path = sys::findProgramByName(Compiler[0]);
     if (Path && sys::fs::can_execute(*Path))
       Compiler[0] = *Path;
-    else if (api::matches(sys::path::filename(Name), "arm-none-eabi-gcc*"))
+    else if (matchesAny(sys::path::filename(Name), "arm-none-eabi-gcc*"))
       assumeArmEmbeddedGCC();
     else
       return reject(Failure + "it is not installed");
@@ -232,11 +233,11 @@ private:
     // GCC lists the defaults that it was configured with.
     for (StringRef Flag :
          split(valueInLog(Configuration, "COLLECT_GCC_OPTIONS="), '\'')) {
-      const bool IsProcessor = api::matches(Flag, "-march=* -mcpu=*");
+      const bool IsProcessor = matchesAny(Flag, "-march=* -mcpu=*");
       const std::string Rivals =
           IsProcessor ? "-march=* -mcpu=*" : Flag.split('=').first.str() + "*";
       if ((IsProcessor ||
-           api::matches(Flag, "-mabi=* -mfloat-abi=* -mfpu=* -mthumb")) &&
+           matchesAny(Flag, "-mabi=* -mfloat-abi=* -mfpu=* -mthumb")) &&
           selectFlags(Given, Rivals).empty() &&
           selectFlags(Result, Rivals).empty() &&
           !(Target.isAArch64() && Flag == "-mabi=lp64"))
@@ -270,11 +271,11 @@ private:
             (!StringRef(Messages).contains("'" + Flag + "'") &&
              !StringRef(Messages).contains("'" + Option + "'")))
           continue;
-        const bool IsEssential = api::matches(Flag, EssentialFlags);
+        const bool IsEssential = matchesAny(Flag, EssentialFlags);
         if (IsEssential && Flag[1] == 'm' && !ClangModel.empty())
           continue; // It is only a warning, for example about a redundancy.
         const bool IsOwn = !macro("__clang__").empty() && !ClangModel.empty();
-        if (!IsOwn && (IsEssential || (!api::matches(Flag, HarmlessFlags) &&
+        if (!IsOwn && (IsEssential || (!matchesAny(Flag, HarmlessFlags) &&
                                        !isOptimization(Flag))))
           return reject("Clang does not support the flag '" + Flag + "' of '" +
                         Name +
@@ -323,8 +324,8 @@ private:
                                 '\n'))
       if (const std::string Path = realPath(Line.trim());
           !Line.trim().empty() &&
-          !api::matches(Path, "*/include-fixed */lib*/gcc*/include "
-                              "*/lib*/clang/*/include"))
+          !matchesAny(Path, "*/include-fixed */lib*/gcc*/include "
+                            "*/lib*/clang/*/include"))
         Dirs.push_back(Path);
     return Dirs;
   }
@@ -363,7 +364,7 @@ private:
     };
     for (StringRef Line : split(Macros, '\n')) {
       auto [Macro, Type] = Line.split(' ').second.split(' ');
-      if (!api::matches(Macro, "__INT*_TYPE__ __UINT*_TYPE__ __WINT_TYPE__") ||
+      if (!matchesAny(Macro, "__INT*_TYPE__ __UINT*_TYPE__ __WINT_TYPE__") ||
           Rank(Type) == Rank(valueInLog(ClangMacros, "#define " + Macro + " ")))
         continue;
       const std::string Max =
@@ -383,33 +384,11 @@ private:
   std::string Macros, ClangMacros, Model, ClangModel;
 };
 
-/// Removes the options for dependency files from each `-Wp,` list.
-FlagList withoutDependencyOutput(const FlagList &Flags) {
-  FlagList Kept;
-  for (StringRef Flag : Flags) {
-    if (!Flag.consume_front("-Wp,")) {
-      Kept.push_back(Flag.str());
-      continue;
-    }
-    std::string Rest;
-    StringRef Previous;
-    for (const StringRef Option : split(Flag, ","))
-      if (!api::matches(std::exchange(Previous, Option),
-                        "-MD -MMD -MF -MT -MQ") &&
-          !api::matches(Option, "-M*"))
-        Rest += "," + Option.str();
-    if (!Rest.empty())
-      Kept.push_back("-Wp" + Rest);
-  }
-  return Kept;
-}
-
 } // namespace
 
 Error translateForClang(StringRef Clang, CompileCommand &Command) {
   static std::map<std::pair<FlagList, FlagList>, Translation> Known;
-  const FlagList Flags =
-      selectFlags(withoutDependencyOutput(Command.Flags), "-fplugin*", false);
+  const FlagList Flags = selectFlags(Command.Flags, "-fplugin*", false);
   const FlagList Given = selectFlags(selectFlags(Flags, PortableFlags, false),
                                      DiagnosticFlags, false);
   const auto [Entry, IsNew] = Known.try_emplace({Command.Compiler, Given});

@@ -11,6 +11,7 @@
 #define TRANSVER_DRIVER_WITNESS_FORMATS_H
 
 #include "driver/replay/Counterexample.h"
+#include "driver/witness/UserText.h"
 
 namespace transver {
 
@@ -67,17 +68,18 @@ struct WitnessRun {
 /// Converts the counterexample \p C into the execution that a witness
 /// describes. Inputs that cannot be attributed to a unique call in the source
 /// are omitted.
-WitnessRun runOf(const Counterexample &C);
+WitnessRun runOf(const Counterexample &C, const UserText &User);
 
 /// Adds the branches of \p Trace (runtime/replay/steps.h) to \p Run. They keep
 /// a validator from exploring infeasible paths through loops.
-void addBranches(llvm::StringRef Trace, bool IsEndless, WitnessRun &Run);
+void addBranches(llvm::StringRef Trace, bool IsEndless, const UserText &User,
+                 WitnessRun &Run);
 
 /// Writes a violation sequence. Inputs become function returns, and the
 /// violating statement becomes the target. A non-terminating execution ends
 /// with the waypoints of its cycle instead.
-void printYAML(const WitnessRun &Run, const WitnessTask &Task,
-               llvm::raw_ostream &OS);
+void printYAML(const WitnessRun &Run, const UserText &User,
+               const WitnessTask &Task, llvm::raw_ostream &OS);
 
 /// Writes a YAML correctness witness that lists \p Invariants.
 void printYAML(llvm::ArrayRef<Invariant> Invariants, const WitnessTask &Task,

@@ -73,33 +73,23 @@ Waypoint readWaypoint(const witness::Waypoint &From, const UserText &User) {
   W.Value = From.Constraint;
   W.File = User.inputNamed(From.At.File).str();
   W.Line = From.At.Line;
-  const unsigned Column = From.At.Column, Loop = loopAt(W.File, W.Line);
+  const unsigned Column = From.At.Column, Loop = User.loopAt(W.File, W.Line);
   W.IsAtLoop = Loop && (!Column || Column == Loop);
   // A trivial assumption at the start of a loop body means that the loop
   // condition is true.
   if (const unsigned Head = W.Type == "assumption" && W.Value == "1"
-                                ? loopBefore({W.File, "", W.Line}, Column)
+                                ? User.loopBefore({W.File, "", W.Line}, Column)
                                 : 0)
     return {"branching", W.Action, W.File, "true", Head, true, ""};
-  const std::string Text = codeFrom(W.File, W.Line), Code = codeOf(Text);
-  const StringRef Line = StringRef(Code).split('\n').first;
-  forEachWord(Column ? Line.take_front(Column) : Line, [&](StringRef Word) {
-    if (Word.contains("nondet"))
-      W.Callee = Word.str();
-  });
+  for (const SourceNode *Call : User.inputCallsOn({W.File, "", W.Line}))
+    if (!Column || Call->Begin <= std::pair(W.Line, Column))
+      W.Callee = Call->Name;
   if (W.Type != "branching" || W.IsAtLoop)
     return W;
-  StringRef Rest = StringRef(Code).substr(Column ? Column - 1 : 0).ltrim();
-  const std::string Outcome = std::exchange(W.Value, "");
-  // The condition must be the first operation on its line.
-  const StringRef Before =
-      Line.take_front(Column ? Column - 1 : 0).trim(" \t{}");
-  if ((!Before.empty() && Before != "else") || !Rest.consume_front("if"))
-    return W;
-  for (size_t I = 0, Depth = 0; I < Rest.size() && W.Value.empty(); ++I)
-    if (Depth += Rest[I] == '('; Rest[I] == ')' && !--Depth)
-      W.Value = (Outcome == "false" ? "!" : "") +
-                Text.substr(Rest.data() - Code.data(), I + 1);
+  const SourceNode *If = User.branchAt({W.File, "", W.Line}, Column);
+  W.Value = If && If->K == SourceNode::If
+                ? (W.Value == "false" ? "!(" : "(") + If->Text + ")"
+                : "";
   return W;
 }
 
@@ -131,8 +121,7 @@ std::string withoutCopies(StringRef Value, StringRef Whole) {
 
 } // namespace
 
-Expected<Witness> readWitness(MemoryBufferRef Text,
-                              ArrayRef<std::string> Inputs) {
+Expected<Witness> readWitness(MemoryBufferRef Text, const UserText &User) {
   const auto Bad = [](const Twine &Reason) {
     return createStringError(inconvertibleErrorCode(), Reason);
   };
@@ -149,7 +138,6 @@ Expected<Witness> readWitness(MemoryBufferRef Text,
     return Bad(StringRef(OS.str()).rtrim());
   }
   // Format errors are tolerated: a witness only guides the validation.
-  const UserText User(Inputs);
   Witness W;
   bool IsOne = false;
   for (const witness::Entry &Entry : File.Entries) {
@@ -158,7 +146,7 @@ Expected<Witness> readWitness(MemoryBufferRef Text,
     IsOne |= W.IsOfViolation || Kind == "invariant_set";
     for (StringRef Hash : Entry.InputHashes)
       if (Hash.size() == 64)
-        W.IsOfOtherProgram |= none_of(Inputs, [&](StringRef Input) {
+        W.IsOfOtherProgram |= none_of(User.inputs(), [&](StringRef Input) {
           return hashOfFile(Input) == Hash.lower();
         });
     for (const auto &Segment : Entry.Segments)
@@ -180,15 +168,13 @@ Expected<Witness> readWitness(MemoryBufferRef Text,
   return W;
 }
 
-std::vector<Invariant> readInvariants(StringRef Text,
-                                      ArrayRef<std::string> Inputs,
+std::vector<Invariant> readInvariants(StringRef Text, const UserText &User,
                                       StringRef Program) {
   std::vector<Invariant> All;
   auto Transformed = MemoryBuffer::getFile(Program);
-  if (!Transformed || Inputs.empty())
+  if (!Transformed)
     return All;
   const OriginalLines Lines((*Transformed)->getBuffer(), Program);
-  const UserText User(Inputs);
   auto Keep = [&](Invariant I) {
     // The engine's line numbers may ignore the line markers.
     if (sys::path::filename(I.File) == sys::path::filename(Program)) {
@@ -197,7 +183,7 @@ std::vector<Invariant> readInvariants(StringRef Text,
       I.Line = Place.Line;
     }
     I.File = User.inputNamed(I.File).str();
-    I.Column = I.File.empty() || !I.Line ? 0 : loopAt(I.File, I.Line);
+    I.Column = I.File.empty() || !I.Line ? 0 : User.loopAt(I.File, I.Line);
     // Drop invariants that are not at a loop of the original program.
     if (!I.Column)
       return;
@@ -218,7 +204,7 @@ std::vector<Invariant> readInvariants(StringRef Text,
         All.emplace_back(I).Value =
             Parts.size() == 1 ? Parts[0] : "(" + join(Parts, ") && (") + ")";
   };
-  if (auto Read = expectedToOptional(readWitness({Text, "witness"}, Inputs)))
+  if (auto Read = expectedToOptional(readWitness({Text, "witness"}, User)))
     for_each(Read->Invariants, Keep);
   return All;
 }

@@ -11,7 +11,6 @@
 #include "driver/witness/UserText.h"
 #include "shared/Documents.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/Regex.h"
 #include <map>
 #include <set>
 
@@ -20,39 +19,16 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-struct InputCall {
-  std::string Callee;
-  unsigned Column; ///< The column of the closing parenthesis.
-};
-
-/// Returns the calls of nondeterministic input functions on the source line \p
-/// Where, from left to right. Returns an empty list if the compiled code may
-/// have them in a different order.
-std::vector<InputCall> inputCallsOn(const SourceLine &Where) {
-  const std::string Code = codeOf(codeFrom(Where.File, Where.Line));
-  const StringRef Line = StringRef(Code).split('\n').first;
-  const Regex Call("([A-Za-z0-9_]*nondet[A-Za-z0-9_]*)[ \t]*\\([ \t]*\\)");
-  // Calls may be out of source order in an assignment, whose right side is
-  // evaluated first, and in a `for` statement, whose increment is evaluated
-  // last.
-  const Regex Assigns("^[^;,{]*][^;,]*[^=!<>]=[^=]");
-  std::vector<InputCall> Calls;
-  SmallVector<StringRef, 2> Found;
-  for (StringRef Rest = Line; Call.match(Rest, &Found);) {
-    if (!Calls.empty() &&
-        (Assigns.match(Rest.take_front(Found[0].end() - Rest.begin())) ||
-         Regex("(^|[^A-Za-z0-9_])for *\\(").match(Line)))
-      return {};
-    Calls.push_back({Found[1].str(), unsigned(Found[0].end() - Line.begin())});
-    Rest = Line.drop_front(Calls.back().Column);
-  }
+/// Returns the calls of input functions on the line \p Where, from left to right.
+/// Returns none if a macro hides one, or if the compiled code may reorder them.
+std::vector<const SourceNode *> orderedInputCalls(const UserText &User,
+                                                  const SourceLine &Where) {
+  std::vector<const SourceNode *> Calls = User.inputCallsOn(Where);
+  if (any_of(Calls, [&](const SourceNode *N) {
+        return N->HasMacros || (N->MayBeDelayed && Calls.size() > 1);
+      }))
+    Calls.clear();
   return Calls;
-}
-
-std::vector<std::string> wordsOf(StringRef Code) {
-  std::vector<std::string> Words;
-  forEachWord(Code, [&](StringRef Word) { Words.push_back(Word.str()); });
-  return Words;
 }
 
 /// Removes from \p All the branches that a witness cannot express. One segment
@@ -91,7 +67,7 @@ bool isConstant(StringRef Value) {
 
 } // namespace
 
-WitnessRun runOf(const Counterexample &C) {
+WitnessRun runOf(const Counterexample &C, const UserText &User) {
   using Event = Counterexample::Event;
   const auto IsReturn = [](const Event &E) {
     return E.K == Event::Kind::Input && E.Where.Line &&
@@ -99,14 +75,14 @@ WitnessRun runOf(const Counterexample &C) {
            E.Where.Argument.empty();
   };
   struct OfLine {
-    std::vector<InputCall> Written;
+    std::vector<const SourceNode *> Written;
     std::set<uint64_t> Executed;
   };
   std::map<std::pair<std::string, unsigned>, OfLine> Lines;
   for (const Event &E : make_filter_range(C.Events, IsReturn)) {
     OfLine &L = Lines[{E.Where.File, E.Where.Line}];
     if (L.Executed.empty())
-      L.Written = inputCallsOn(E.Where);
+      L.Written = orderedInputCalls(User, E.Where);
     L.Executed.insert(E.Where.Address);
   }
   WitnessRun Run;
@@ -123,9 +99,9 @@ WitnessRun runOf(const Counterexample &C) {
     const OfLine &L = Lines[{E.Where.File, E.Where.Line}];
     if (L.Written.size() != L.Executed.size())
       continue;
-    const InputCall &Call = L.Written[std::distance(
+    const SourceNode &Call = *L.Written[std::distance(
         L.Executed.begin(), L.Executed.find(E.Where.Address))];
-    Run.Returns.push_back({E.Where, Call.Column, Call.Callee, E.Value,
+    Run.Returns.push_back({E.Where, Call.End.second, Call.Name, E.Value,
                            size_t(&E - C.Events.data()), IsOfCycle});
   }
   std::set<std::pair<unsigned, unsigned>> Unsaid;
@@ -138,9 +114,8 @@ WitnessRun runOf(const Counterexample &C) {
   return Run;
 }
 
-void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
-  const std::string Code = codeOf(codeFrom(Run.Where.File, 1));
-  std::map<std::pair<unsigned, unsigned>, bool> IsExpressible;
+void addBranches(StringRef Trace, bool IsEndless, const UserText &User,
+                 WitnessRun &Run) {
   std::vector<WitnessRun::Branch> All;
   size_t Inputs = 0;
   // For a non-terminating execution, the numbers of branches and inputs that
@@ -166,16 +141,10 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
       Stem = {All.size(), Inputs};
     if (!isOneOf(Kind, {"holds", "fails", "idles"}))
       continue;
-    const auto [Known, IsNew] = IsExpressible.try_emplace({Line, Column});
-    if (IsNew) {
-      const std::string Written = conditionAt(Code, Line, Column);
-      // For non-termination, omit conditions that contain macros, because
-      // `check --validate` reads the source text without expanding them.
-      Known->second =
-          !Written.empty() &&
-          (!IsEndless || wordsOf(Written) == wordsOf(codeOf(TextOf("text"))));
-    }
-    if (Known->second)
+    // `check --validate` supports no side effects, and does not expand macros.
+    if (const SourceNode *N = User.branchAt({Run.Where.File, "", Line}, Column);
+        N && !N->HasEffects && !hasEffects(N->Text) &&
+        !(IsEndless && N->HasMacros))
       All.push_back({{Run.Where.File, TextOf("function").str(), Line},
                      Column,
                      Inputs,
@@ -188,10 +157,9 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
   // Omit all branches if one lies in a function whose address is taken.
   // Validators do not model library callbacks, and they schedule threads
   // differently.
-  StringSet<> Functions;
-  for (const WitnessRun::Branch &B : All)
-    Functions.insert(B.Where.Function);
-  if (passesFunction(Code, Functions))
+  if (any_of(All, [&](const WitnessRun::Branch &B) {
+        return User.isAddressTaken(B.Where.Function);
+      }))
     return;
   if (IsEndless)
     for (WitnessRun::Branch &B : drop_begin(All, Stem->first))

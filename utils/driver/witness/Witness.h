@@ -16,6 +16,7 @@
 #define TRANSVER_DRIVER_WITNESS_WITNESS_H
 
 #include "driver/adapters/Invariant.h"
+#include "driver/witness/UserText.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -50,16 +51,16 @@ struct Witness {
   bool IsOfOtherProgram = false;
 };
 
-/// Reads a witness for the files \p Inputs. Syntax errors include the source
+/// Reads a witness for the program \p User. Syntax errors include the source
 /// line and a caret.
 llvm::Expected<Witness> readWitness(llvm::MemoryBufferRef Text,
-                                    llvm::ArrayRef<std::string> Inputs);
+                                    const UserText &User);
 
 /// Returns the invariants of an engine's witness for the transformed \p Program
-/// that can be expressed over the original files \p Inputs. Returns none if the
+/// that can be expressed over the original program \p User. Returns none if the
 /// witness cannot be read.
 std::vector<Invariant> readInvariants(llvm::StringRef Text,
-                                      llvm::ArrayRef<std::string> Inputs,
+                                      const UserText &User,
                                       llvm::StringRef Program);
 
 } // namespace transver

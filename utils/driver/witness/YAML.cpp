@@ -78,8 +78,8 @@ StringRef actionOf(bool IsOfCycle) { return IsOfCycle ? "cycle" : "follow"; }
 
 } // namespace
 
-void printYAML(const WitnessRun &Run, const WitnessTask &Task,
-               raw_ostream &OS) {
+void printYAML(const WitnessRun &Run, const UserText &User,
+               const WitnessTask &Task, raw_ostream &OS) {
   struct Segment {
     std::set<std::string> Avoided;
     std::string Last;
@@ -115,10 +115,12 @@ void printYAML(const WitnessRun &Run, const WitnessTask &Task,
   SourceLine Where = Run.Where;
   unsigned Column = Run.Column;
   if (!IsEndless) {
-    moveToStatement(Where, Column);
+    if (const SourceNode *Target = User.statementAt(Where, Column);
+        Target && Target->K != SourceNode::Function)
+      std::tie(Where.Line, Column) = Target->Begin;
     End(waypoint("target", "follow", Where, Column));
   } else if (!HasCycle || !All.back().Avoided.empty()) {
-    const bool IsLoop = moveIntoCycle(Where, Column);
+    const bool IsLoop = User.moveIntoCycle(Where, Column);
     End(IsLoop ? waypoint("branching", "cycle", Where, Column, "true")
                : waypoint("assumption", "cycle", Where, Column, "1",
                           "c_expression"));

@@ -7,7 +7,7 @@
 #include "engines/shapes/abstraction/GarbageCollect.h"
 #include "engines/shapes/transfer/Callees.h"
 #include "engines/shapes/transfer/Evaluate.h"
-#include "engines/shapes/transfer/Memory.h"
+#include "engines/shapes/transfer/MemoryAccess.h"
 #include "engines/shapes/transfer/Objects.h"
 #include "engines/shapes/transfer/Primitives.h"
 #include "support/Library.h"

@@ -4,7 +4,7 @@
 #include "engines/shapes/LocalHeap.h"
 #include "engines/shapes/abstraction/Fold.h"
 #include "engines/shapes/abstraction/GarbageCollect.h"
-#include "engines/shapes/transfer/Memory.h"
+#include "engines/shapes/transfer/MemoryAccess.h"
 
 namespace transver::shape {
 

@@ -7,7 +7,7 @@
 #include "engines/shapes/abstraction/GarbageCollect.h"
 #include "engines/shapes/abstraction/Summarize.h"
 #include "engines/shapes/transfer/Alignment.h"
-#include "engines/shapes/transfer/Memory.h"
+#include "engines/shapes/transfer/MemoryAccess.h"
 #include "engines/shapes/transfer/Objects.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"

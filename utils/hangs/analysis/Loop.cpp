@@ -4,7 +4,7 @@
 #include "hangs/analysis/Loop.h"
 #include "hangs/analysis/Outside.h"
 #include "hangs/analysis/Trend.h"
-#include "hangs/machine/Library.h"
+#include "hangs/machine/CallModels.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;

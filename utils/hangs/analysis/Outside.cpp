@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/analysis/Outside.h"
-#include "hangs/machine/Library.h"
+#include "hangs/machine/CallModels.h"
 #include "llvm/Support/SaveAndRestore.h"
 #include <csignal>
 

@@ -3,7 +3,7 @@
 
 #include "hangs/analysis/Recursion.h"
 #include "hangs/analysis/Outside.h"
-#include "hangs/machine/Library.h"
+#include "hangs/machine/CallModels.h"
 
 using namespace llvm;
 

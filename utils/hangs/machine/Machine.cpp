@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/machine/Machine.h"
-#include "hangs/machine/Library.h"
+#include "hangs/machine/CallModels.h"
 #include "hangs/pass/Markers.h"
 #include "llvm/Support/SaveAndRestore.h"
 #include <cpuid.h>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/report/Describe.h"
-#include "hangs/machine/Library.h"
+#include "hangs/machine/CallModels.h"
 #include "hangs/report/DebugInfo.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringExtras.h"

@@ -146,7 +146,7 @@ implementCallback(const Variable &Callback, ArrayRef<Variable> Siblings) {
   if (!Elements.empty() && IsNamed("pred* filter"))
     return {"predicate", Key(0) + " % 2"};
   if (!Integers.empty() && !Constants.empty() &&
-      matches(Parts[0].Name, "*size_t"))
+      matchesAny(Parts[0].Name, "*size_t"))
     return {"write", Integers.back()};
   if (Parts.size() > 1 && Parts[0].Spelling == Parts[1].Spelling &&
       !Parts[0].Name.empty())

@@ -63,7 +63,8 @@ public:
       if (const Convention *Array = &C == All.data() ? nullptr : &C - 1;
           Array && Array->R == Role::Object &&
           pointsTo(Array->Var->Ty, TypeKind::Record) &&
-          (Array->Var->Summary & Indexed || matches(Array->Var->Name, "*s")) &&
+          (Array->Var->Summary & Indexed ||
+           matchesAny(Array->Var->Name, "*s")) &&
           Array != All.data() && C.R == Role::Number && isSize(*C.Var))
         C.Text = "0, 1";
       C.set("TV_NULLABLE", C.Var->Summary & NullTested);
@@ -128,7 +129,7 @@ private:
         continue;
       const StringRef Family = StringRef(G->Name).rsplit('_').first;
       const std::string Guard = (Test + "(" + All[0].Var->Name + ")").str();
-      if (matches(F.Name, Family.str() + "_*") &&
+      if (matchesAny(F.Name, Family.str() + "_*") &&
           mentions(Family, Test.rsplit('_').second) && isPublicPredicate(Guard))
         return Result.Guards.push_back(Guard);
     }
@@ -150,7 +151,7 @@ private:
              !API.hasConstructor(Element.Name) &&
              !API.hasInitializer(Element.Name) && P.Summary & Indexed &&
              API.initializedBy(F) != &P &&
-             (&P != F.Parameters.data() || matches(P.Name, "*s") ||
+             (&P != F.Parameters.data() || matchesAny(P.Name, "*s") ||
               Element.IsConst);
     if (!API.objectName(P.Ty).empty() || P.Summary & UsedAsPath ||
         (Element.IsConst && mentions(P.Name, "*filename")))
@@ -190,7 +191,8 @@ private:
     for (size_t I = 0; I < All.size(); ++I)
       for (size_t J = 0; J < All.size(); ++J)
         if (const std::string &Name = All[I].Var->Name;
-            Name.size() > 1 && matches(All[J].Var->Name, Name + "* *_" + Name))
+            Name.size() > 1 &&
+            matchesAny(All[J].Var->Name, Name + "* *_" + Name))
           Pair(I, J);
     // In `encode(in, out, length)`, the length is that of the input.
     for (size_t I = 0; I + 2 < All.size(); ++I)
@@ -198,7 +200,7 @@ private:
           pointee(In.Ty).IsConst && !(In.Summary & Scanned) &&
           In.Summary & Indexed && All[I + 1].Var->Summary & Written &&
           !isSize(*All[I + 1].Var) &&
-          matches(All[I + 2].Var->Name, "n len length count"))
+          matchesAny(All[I + 2].Var->Name, "n len length count"))
         Pair(I, I + 2);
     // In the ABI check `init(s, version, size)`, the size is that of a struct.
     for (const int Distance : {1, -1})
@@ -239,7 +241,7 @@ private:
     if (isScalar(P.Ty))
       return mentions(P.Name, "fd fildes") ||
                      (mentions(F.Name, "*fd") &&
-                      matches(P.Name, "in out input output"))
+                      matchesAny(P.Name, "in out input output"))
                  ? Role::Descriptor
                  : Role::Number;
     if (!API.objectName(P.Ty).empty() && !C.Extent)
@@ -396,7 +398,7 @@ private:
   /// than one that deletes a part of it.
   bool destroys(const Convention &C) const {
     if (All.size() == 1 && F.Effects & Deallocates &&
-        matches(F.Name, "*_end *End *_stop *Stop *_drop *_exit *_unload"))
+        matchesAny(F.Name, "*_end *End *_stop *Stop *_drop *_exit *_unload"))
       return true;
     if (!isDestructorName(F.Name) || mentions(F.Name, "is get set has remove"))
       return false;

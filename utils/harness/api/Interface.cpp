@@ -3,6 +3,7 @@
 
 #include "harness/api/Interface.h"
 #include "harness/api/Names.h"
+#include "shared/Serialize.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/StringExtras.h"
 #include <map>
@@ -20,11 +21,31 @@ bool fromJSON(const json::Value &V, TypeKind &Kind, json::Path P) {
   return IsNumber;
 }
 
+/// A path may have any bytes, unlike a string of JSON.
+template <typename T>
+constexpr bool IsText = std::is_same_v<T, std::string> ||
+                        std::is_same_v<T, std::vector<std::string>>;
+
+template <typename T> static json::Value writeField(const T &Field) {
+  if constexpr (IsText<T>)
+    return serialization::write(Field);
+  else
+    return Field;
+}
+
+template <typename T>
+static bool readField(const json::Value &V, T &Field, json::Path P) {
+  if constexpr (IsText<T>)
+    return serialization::read(V, Field);
+  else
+    return fromJSON(V, Field, P);
+}
+
 // A struct is an array of its fields. A project has millions of them, and an
 // llvm::json::Object takes kilobytes.
 // clang-format off
 #define STRUCT(NAME) json::Value toJSON(const NAME &S) { json::Array A;
-#define FIELD(TYPE, NAME) A.push_back(S.NAME);
+#define FIELD(TYPE, NAME) A.push_back(writeField(S.NAME));
 #define END return A; }
 #include "harness/api/Interface.def"
 
@@ -34,7 +55,7 @@ bool fromJSON(const json::Value &V, TypeKind &Kind, json::Path P) {
     size_t I = 0;                                                              \
     const auto Read = [&](auto &Field) {                                       \
       const size_t Own = I++;                                                  \
-      return Own < A->size() && fromJSON((*A)[Own], Field, P);                 \
+      return Own < A->size() && readField((*A)[Own], Field, P);                \
     };                                                                         \
     return A
 #define FIELD(TYPE, NAME) && Read(S.NAME)
@@ -57,7 +78,9 @@ namespace {
 /// Returns what an undefined function or a function pointer does with an
 /// argument, judging by its name.
 int64_t externalUse(StringRef Callee, int64_t Position) {
-  const auto Is = [&](StringRef Patterns) { return matches(Callee, Patterns); };
+  const auto Is = [&](StringRef Patterns) {
+    return matchesAny(Callee, Patterns);
+  };
   if (mentions(Callee, "*free dealloc* fclose"))
     return Freed;
   if (mentions(Callee, "*alloc allocate reallocate"))

@@ -27,32 +27,9 @@ std::vector<std::string> wordsOf(StringRef Name) {
   return Words;
 }
 
-static bool matchesPattern(StringRef Text, StringRef Pattern) {
-  if (!Pattern.contains('*'))
-    return Text == Pattern;
-  const size_t First = Pattern.find('*'), Last = Pattern.rfind('*');
-  if (!Text.consume_front(Pattern.take_front(First)) ||
-      !Text.consume_back(Pattern.drop_front(Last + 1)))
-    return false;
-  // The first occurrence of a part leaves the most room for the others.
-  for (const StringRef Part : split(Pattern.slice(First, Last), "*")) {
-    const size_t At = Text.find(Part);
-    if (At == StringRef::npos)
-      return false;
-    Text = Text.drop_front(At + Part.size());
-  }
-  return true;
-}
-
-bool matches(StringRef Text, StringRef Patterns) {
-  return any_of(split(Patterns, " "), [&](StringRef Pattern) {
-    return matchesPattern(Text, Pattern);
-  });
-}
-
 bool mentions(StringRef Name, StringRef Patterns) {
   return any_of(wordsOf(Name),
-                [&](StringRef Word) { return matches(Word, Patterns); });
+                [&](StringRef Word) { return matchesAny(Word, Patterns); });
 }
 
 std::string replaceIdentifiers(StringRef Text,
@@ -66,7 +43,7 @@ std::string replaceIdentifiers(StringRef Text,
     const StringRef Word = Text.drop_front(Gap.size()).take_while(IsLetter);
     Result += Gap;
     Result +=
-        Word.empty() || matches(Gap, "*. *->") ? Word.str() : Replace(Word);
+        Word.empty() || matchesAny(Gap, "*. *->") ? Word.str() : Replace(Word);
     Text = Text.drop_front(Gap.size() + Word.size());
   }
   return Result;

@@ -9,6 +9,7 @@
 #ifndef TRANSVER_HARNESS_API_NAMES_H
 #define TRANSVER_HARNESS_API_NAMES_H
 
+#include "shared/Wildcards.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringRef.h"
 #include <string>
@@ -19,10 +20,6 @@ namespace transver::api {
 /// Splits \p Name into lower-case words: `XMLParser_new2` has the words `xml`,
 /// `parser` and `new`.
 std::vector<std::string> wordsOf(llvm::StringRef Name);
-
-/// Returns true if \p Text matches one of the space-separated \p Patterns, in
-/// which `*` stands for any characters.
-bool matches(llvm::StringRef Text, llvm::StringRef Patterns);
 
 /// Returns true if a word of \p Name matches one of \p Patterns.
 bool mentions(llvm::StringRef Name, llvm::StringRef Patterns);

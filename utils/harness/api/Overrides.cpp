@@ -92,9 +92,9 @@ Expected<bool> applyRule(StringRef Rule, const Function &F,
   if (Words.size() == 2 && Words[0] == "header")
     return true;
   if (Words.size() == 2 && Words[0] == "skip") {
-    if (matches(F.Name, Words[1]))
+    if (matchesAny(F.Name, Words[1]))
       Call.SkipReason = "a rule skips it";
-    return matches(F.Name, Words[1]);
+    return matchesAny(F.Name, Words[1]);
   }
   const auto Malformed = [&](const Twine &Why) {
     return createStringError(inconvertibleErrorCode(),
@@ -103,7 +103,7 @@ Expected<bool> applyRule(StringRef Rule, const Function &F,
   if (Words.size() < 4 || Words[2] != (Words[1] == "succeeds" ? "if" : "is"))
     return Malformed("expected 'header FILE', 'skip FUNCTION', 'FUNCTION "
                      "PARAMETER is ROLE' or 'FUNCTION succeeds if COMPARISON'");
-  if (!matches(F.Name, Words[0]))
+  if (!matchesAny(F.Name, Words[0]))
     return false;
   const std::string Text = join(drop_begin(Words, 3), " ");
   if (Words[1] == "succeeds")

@@ -7,7 +7,7 @@
 //   skip FUNCTION
 //   FUNCTION succeeds if == 1
 //   FUNCTION result is borrowed
-//   FUNCTION PARAMETER is ROLE    docs/how-to/harness.md lists the roles
+//   FUNCTION PARAMETER is ROLE    docs/projects.md lists the roles
 //
 // FILE and FUNCTION may contain `*`.
 //
@@ -21,7 +21,7 @@
 
 namespace transver::api {
 
-/// Returns the patterns of the `header` rules, in the syntax of matches().
+/// Returns the patterns of the `header` rules, in the syntax of matchesAny().
 std::string headerPatterns(llvm::ArrayRef<std::string> Rules);
 
 /// Applies \p Rule to the convention \p Call of \p F. Returns whether the rule

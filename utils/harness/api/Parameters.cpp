@@ -17,8 +17,8 @@ bool suggestsIndex(StringRef Name) {
   // is a length too.
   return mentions(Name, "*index *idx i j pos position *offset off ofs start "
                         "begin end from to at which row col") &&
-         !matches(wordsOf(Name).back(), LengthWords) &&
-         !matches(join(wordsOf(Name), "_"), "*_to_*");
+         !matchesAny(wordsOf(Name).back(), LengthWords) &&
+         !matchesAny(join(wordsOf(Name), "_"), "*_to_*");
 }
 
 Hint suggestsLength(StringRef Name, StringRef TypeName) {
@@ -27,14 +27,14 @@ Hint suggestsLength(StringRef Name, StringRef TypeName) {
   if (suggestsIndex(Name))
     return Hint::None;
   if (mentions(Name, LengthWords) ||
-      matches(Name.lower(), "n l num cap max argc nmemb nelem* nitems n_* "
-                            "num_* len* siz* *lenp *sizep"))
+      matchesAny(Name.lower(), "n l num cap max argc nmemb nelem* nitems n_* "
+                               "num_* len* siz* *lenp *sizep"))
     return Hint::Strong;
-  if (matches(TypeName, "*size_t *sz_t *len_t") &&
+  if (matchesAny(TypeName, "*size_t *sz_t *len_t") &&
       !mentions(Name, "flag* opt* mode seed hash indent depth"))
     return TypeName != "size_t" ||
-                   matches(Name.lower(),
-                           "k *pos* *off* *start* *begin* *idx* *index*")
+                   matchesAny(Name.lower(),
+                              "k *pos* *off* *start* *begin* *idx* *index*")
                ? Hint::Weak
                : Hint::Strong;
   return mentions(

@@ -159,7 +159,7 @@ private:
       return "it writes to a file whose name the harness cannot choose";
     for (const auto &Callee : Graph.reachableFrom(F.Name))
       if (const StringRef Name = Callee.getKey();
-          !Graph.isDefined(Name) && matches(Name, UnsafeToFuzz))
+          !Graph.isDefined(Name) && matchesAny(Name, UnsafeToFuzz))
         return "it may call " + Name.str() + "()";
     return "";
   }

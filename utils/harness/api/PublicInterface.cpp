@@ -34,8 +34,8 @@ void PublicInterface::selectFunctions(const Interface &Library,
                   [&](const Function &F) { return !F.IsStatic && Holds(F); });
   };
   const auto IsInstalled = [&](StringRef Path) {
-    return matches(Path, Library.InstalledHeaders) ||
-           (matches(Path, "*/include/*") && !matches(Path, "/usr/*"));
+    return matchesAny(Path, Library.InstalledHeaders) ||
+           (matchesAny(Path, "*/include/*") && !matchesAny(Path, "/usr/*"));
   };
   const bool HasInstalled = AnyExternal(
       [&](const Function &F) { return any_of(F.Headers, IsInstalled); });
@@ -46,15 +46,16 @@ void PublicInterface::selectFunctions(const Interface &Library,
       !AnyExternal([](const Function &) { return true; });
   const auto IsPublic = [&](StringRef Path) {
     if (!HeaderPatterns.empty())
-      return matches(Path, HeaderPatterns);
+      return matchesAny(Path, HeaderPatterns);
     const StringRef Private = "*intern* priv *private impl detail";
     return (!HasInstalled || IsInstalled(Path)) &&
            !mentions(sys::path::stem(Path), Private) &&
-           !matches(sys::path::filename(sys::path::parent_path(Path)), Private);
+           !matchesAny(sys::path::filename(sys::path::parent_path(Path)),
+                       Private);
   };
   StringSet<> Seen;
   for (const Function &F : Library.Functions) {
-    if (F.IsHidden || matches(F.Name, "_* *__* main LLVMFuzzer*") ||
+    if (F.IsHidden || matchesAny(F.Name, "_* *__* main LLVMFuzzer*") ||
         mentions(F.Name, "internal impl unsafe unchecked") ||
         (HasExports && !F.IsExported && !F.IsStatic) ||
         (HasHeaders ? F.Headers.empty() || !IsPublic(F.Headers[0])
@@ -156,7 +157,7 @@ const Variable *PublicInterface::initializedBy(const Function &F) const {
         (P.Summary & WrittenFirst &&
          (!hasConstructor(Name) || mentions(F.Name, "*init*"))) ||
         (P.Summary & Written && HasOneObject && !hasConstructor(Name) &&
-         matches(wordsOf(F.Name).back(), "*init initiali*e")))
+         matchesAny(wordsOf(F.Name).back(), "*init initiali*e")))
       return &P;
   }
   return nullptr;

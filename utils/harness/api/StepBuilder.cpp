@@ -169,7 +169,7 @@ std::string StepBuilder::drawString(const Convention &C) {
                           "tv_string(" + flagsOf(C) + ")", 'd');
   if (!F.IsVariadic && mentions(C.Var->Name, "fmt format") &&
       any_of(F.Callees, [](StringRef Callee) {
-        return matches(Callee, "*printf *scanf");
+        return matchesAny(Callee, "*printf *scanf");
       }))
     S.Doubt = F.Name + "() may require a valid '" + C.Var->Name + "'";
   if (API.Headers.empty() || !pointee(C.Var->Ty).IsConst || C.has("TV_GUESSED"))
@@ -409,7 +409,7 @@ Step StepBuilder::buildCall() && {
       mentions(F.Name, "reference"))
     S.Doubt = "a reference may not support every operation";
   if (S.Products.empty() && S.Needs.size() == 1 && S.ModifiesObjects &&
-      matches(F.Name, "*_init *Init"))
+      matchesAny(F.Name, "*_init *Init"))
     S.Doubt = F.Name + "() may require an object that is not in use";
   S.IsSetup = S.IsStateful && S.Needs.empty() && S.Products.empty() &&
               mentions(F.Name, "init initiali*e setup startup");

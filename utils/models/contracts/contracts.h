@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Contracts of the most common library functions, for the shape analysis (utils/engines/shapes)
- * and the precondition engine (utils/engines/precond).
+/* Contracts of the most common library functions, for the shape analysis (utils/engines/shapes).
  *
  * A model describes a function byte by byte. A contract states only its precondition and
  * postcondition, without loops, so it applies to strings of any length. The shape analysis uses
@@ -13,7 +12,7 @@
 
 #include "../models.h"
 
-/* Primitives that the analyses implement (Primitives.cpp in each), in addition to `__model_bytes`,
+/* Primitives that the analysis implements (Primitives.cpp), in addition to `__model_bytes`,
  * `__model_reads` and `__model_reads_text` of models.h. Each requires the memory that it refers to
  * to be valid. */
 

@@ -26,14 +26,16 @@ struct conversion {
   _Bool follows_literal; /* preceded by literal text other than white space */
   long width;
   char length, kind; /* kind is 0 at the end of the format */
+  const char *set; /* what follows a `[` */
 };
 
 /* Parses the next scanf() conversion into C and returns the rest of the format. */
 static const char *next_conversion(const char *format, struct conversion *c) {
   *c = (struct conversion){0};
-  for (; *format && (*format != '%' || format[1] == '%'); format++) {
-    c->follows_literal |= *format != ' ' && (*format < '\t' || *format > '\r');
-    format += *format == '%';
+  for (;;) {
+    UNROLLED(if (!*format || (*format == '%' && format[1] != '%')) break;
+             c->follows_literal |= *format != ' ' && (*format < '\t' || *format > '\r');
+             format += 1 + (*format == '%');)
   }
   if (!*format)
     return format;
@@ -49,9 +51,10 @@ static const char *next_conversion(const char *format, struct conversion *c) {
   format = read_length(format, &c->length);
   c->kind = *format;
   if (c->kind == '[') {
-    format += format[1] == '^';
-    for (format += 2; *format && *format != ']'; format++)
-      ;
+    c->set = format + 1;
+    for (format += 2 + (format[1] == '^');;) {
+      UNROLLED(if (!*format || *format == ']') break; format++;)
+    }
   }
   return *format ? format + 1 : format;
 }

@@ -109,6 +109,18 @@ static _Bool scan_block(void *to, _Bool allocates, size_t character_size, long w
 }
 int __model_scan_count(void) { return __model_natural(); }
 
+/* Returns VALUE if its digits fit the width of the conversion C. A replay does not need this. */
+static long long within_width(long long value, const struct conversion *c) {
+#ifdef __MODEL_IS_COMPANION
+  long long limit = 1, i = 0;
+  const int base = c->kind == 'o' ? 8 : c->kind == 'd' || c->kind == 'u' ? 10 : 16;
+  EIGHT_TIMES(if (i++ < c->width) limit *= base;)
+  if (c->width && c->width < 8 + (base < 16) && (value >= limit || value <= -limit / base))
+    return 0;
+#endif
+  return value;
+}
+
 /* Writes arbitrary values through LIST. In a native execution, also appends text that yields these
  * values to STREAM, unless it is null. */
 static int scan(const void *stream, const char *format, va_list list) {
@@ -151,9 +163,9 @@ static int scan(const void *stream, const char *format, va_list list) {
     case 'X':
     case 'o':
       if (length == 'L' || (length == 'l' && sizeof(long) == 8))
-        store_integer(to, length, __VERIFIER_nondet_longlong());
+        store_integer(to, length, within_width(__VERIFIER_nondet_longlong(), &c));
       else
-        store_integer(to, length, __VERIFIER_nondet_int());
+        store_integer(to, length, within_width(__VERIFIER_nondet_int(), &c));
       break;
     case 'p':
       *(void **)to = (void *)__VERIFIER_nondet_long();
@@ -329,6 +341,19 @@ static int scan_file(struct stream *s, long available, const char *format, va_li
   if (result > 0 || used)
     __model_took();
   return result;
+}
+#elif defined __MODEL_IS_COMPANION
+#include "stdio_text.h"
+int __model_scan_text(const char *text, const char *format, va_list list) {
+  int result;
+  va_list copy;
+  va_copy(copy, list);
+  const _Bool is_known = read_text(text, format, &copy, &result);
+  va_end(copy);
+  if (is_known)
+    return result;
+  SETS_NO_ERRNO();
+  return scan(0, format, list);
 }
 #else
 int __model_scan_text(const char *text, const char *format, va_list list) {

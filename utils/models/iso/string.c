@@ -77,35 +77,44 @@ void *rawmemchr(const void *s, int c) {
   return (char *)p;
 }
 
+/* CBMC's cost for a string of unknown size is quadratic in the steps, so it gets fewer of them. */
+#ifdef __MODEL_IS_COMPANION
+#define STEPS(...)                                                  \
+  __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ if (!__model_has_arguments) { \
+    __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__     \
+  }
+#else
+#define STEPS EIGHT_TIMES
+#endif
 static size_t length(const char *s) {
   for (size_t n = 0;;) {
-    EIGHT_TIMES(if (!s[n]) return n; n++;)
+    STEPS(if (!s[n]) return n; n++;)
   }
 }
 static size_t length_within(const char *s, size_t max) {
   for (size_t n = 0;;) {
-    EIGHT_TIMES(if (n == max || !s[n]) return n; n++;)
+    STEPS(if (n == max || !s[n]) return n; n++;)
   }
 }
 /* Returns -1, 0 or 1, comparing at most MAX characters. */
 static int compare(const char *a, const char *b, size_t max) {
   for (size_t i = 0;;) {
-    EIGHT_TIMES(if (i == max) return 0;
-                if (a[i] != b[i]) return (unsigned char)a[i] < (unsigned char)b[i] ? -1 : 1;
-                if (!a[i]) return 0; i++;)
+    STEPS(if (i == max) return 0;
+          if (a[i] != b[i]) return (unsigned char)a[i] < (unsigned char)b[i] ? -1 : 1;
+          if (!a[i]) return 0; i++;)
   }
 }
 /* Returns the first C in S, or the terminator. */
 static const char *__model_find(const char *s, char c) {
   for (;;) {
-    EIGHT_TIMES(if (!*s || *s == c) return s; s++;)
+    STEPS(if (!*s || *s == c) return s; s++;)
   }
 }
 /* Copies a string and returns the address of the copied terminator. */
 static char *copy_text(char *to, const char *from) {
   const char *const to_start = to, *const from_start = from;
   for (;;) {
-    EIGHT_TIMES(if (!(*to = *from)) break; to++; from++;)
+    STEPS(if (!(*to = *from)) break; to++; from++;)
   }
   REQUIRE_DISJOINT(to_start, to + 1, from_start, from + 1);
   return to;

@@ -38,3 +38,26 @@ function(link_llvm_parts NAME)
   target_link_libraries(${NAME} PRIVATE ${LIBRARIES} Threads::Threads)
   set_target_properties(${NAME} PROPERTIES BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
 endfunction()
+
+# Likewise for an executable that also uses Clang's libraries. The linker takes from them what it needs.
+function(link_clang_parts NAME)
+  file(GLOB ARCHIVES ${LLVM_LIBRARY_DIR}/libclang[A-Z]*.a ${LLVM_LIBRARY_DIR}/libLLVM[A-Z]*.a)
+  find_static_llvm(SYSTEM support)
+  list(JOIN ARCHIVES "," ARCHIVES)
+  set(CMAKE_REQUIRED_LIBRARIES -Wl,--start-group,${ARCHIVES},--end-group ${SYSTEM})
+  set(CMAKE_REQUIRED_INCLUDES ${LLVM_INCLUDE_DIRS} ${CLANG_INCLUDE_DIRS})
+  set(CMAKE_REQUIRED_FLAGS -fno-rtti)
+  check_cxx_source_compiles("#include <clang/Tooling/CompilationDatabase.h>
+    #include <llvm/DebugInfo/Symbolize/Symbolize.h>
+    int main(int, char **words) {
+      std::string text = words[0];
+      return !clang::tooling::CompilationDatabase::loadFromDirectory(text, text) +
+             !llvm::symbolize::LLVMSymbolizer().symbolizeCode(text, {0, 0});
+    }" HAS_OWN_CLANG)
+  if(HAS_OWN_CLANG)
+    target_link_libraries(${NAME} PRIVATE ${CMAKE_REQUIRED_LIBRARIES})
+  else()
+    target_link_libraries(${NAME} PRIVATE clang-cpp LLVM Threads::Threads)
+  endif()
+  set_target_properties(${NAME} PROPERTIES BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
+endfunction()

@@ -42,7 +42,7 @@ struct HangRequest {
   uint64_t MaxPeriod; /* the iterations after which the watched memory has returned, or 0 */
   uint64_t Handlers[65]; /* by signal number */
   uint64_t Frames[HangMaxFrames]; /* return addresses, innermost first, up to a zero */
-  uint64_t Expected; /* the set of signals that are pending or have an interval timer */
+  uint64_t Expected; /* the set of signals that are pending, or that a timer or a limit will send */
   uint32_t Question, WordSize;
   uint64_t IsTest; /* see HangSettings */
   uint32_t MayWarn; /* describe a loop in which no progress is seen */

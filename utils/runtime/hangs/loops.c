@@ -118,7 +118,7 @@ static int has_returned(const struct tick_frame *frame) {
   else if (--watch.iterations, !is_as_watched(first, watch.ranges[0].iov_len))
     return 0;
   watch.iterations -= 200; /* the cost of the system calls */
-  uint8_t now[HangWatchedBytes];
+  static uint8_t now[HangWatchedBytes]; /* the stack may be that of a small coroutine */
   if (!read_watched(now)) {
     watch.owner = 0;
     return 0;

@@ -9,6 +9,7 @@
 #include <sched.h>
 #include <signal.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/time.h>
 #include <sys/wait.h>
 
@@ -87,7 +88,8 @@ static void report_unavailable(const char *reason) {
     return;
   for (volatile char *to = reply.Message; (*to++ = *reason++);)
     ;
-  __transver_deliver(&reply);
+  static char stack[1 << 16]; /* that of the program may be small */
+  __transver_deliver_on(&reply, stack + sizeof stack);
 }
 
 struct probe *__transver_new_probe(void) {
@@ -150,6 +152,10 @@ static void describe_signals(struct HangRequest *request) {
     if (SYSCALL(getitimer, which, timer) == 0 && (timer[2] || timer[3]))
       request->Expected |= 1 << (signals[which] - 1);
   }
+  /* In a test, the limit is that of the sandbox. */
+  uint64_t limit[2];
+  if (!request->IsTest && SYSCALL(prlimit64, 0, RLIMIT_CPU, 0, limit) == 0 && limit[0] < limit[1])
+    request->Expected |= 1 << (SIGXCPU - 1);
 }
 
 void __transver_run_probe(struct probe *probe) {

@@ -203,7 +203,7 @@ static void warn_untracked(const char *where, const char *reason) {
   char line[1024];
   snprintf(line, sizeof line, "transver: warning: objects are no longer tracked: %s, at %s", reason,
            where);
-  __transver_tell(line);
+  print_warning(line);
 }
 
 /* Violations are reported last, because the program's reach_error() may not return. */

@@ -23,7 +23,7 @@ static void warn_of_hang(const char *where, const struct HangReply *reply) {
       append_stack(stack);
       append("%s  The program continues.", reply->Details);
     }
-    __transver_tell(report_text);
+    print_warning(report_text);
   }
   unlock();
 }
@@ -33,7 +33,7 @@ API void __transver_report_hang(const struct HangReply *reply) {
   char text[sizeof reply->Location + 64];
   if (reply->Verdict == HangUnavailable) {
     snprintf(text, sizeof text, "transver: warning: hangs may go undetected: %s", reply->Message);
-    __transver_tell(text);
+    print_warning(text);
     return;
   }
   snprintf(text, sizeof text, "%s: %s", reply->Location,
@@ -58,7 +58,7 @@ API void __transver_report_hang(const struct HangReply *reply) {
     warn_of_hang(where->text, reply);
   else
     raise_violation(
-        (struct violation){where->text, (void *)(uintptr_t)reply->PC, &finding, reply->Details});
+        (struct violation){where->text, (void *)(uintptr_t)reply->PC, &finding, reply->Details, 0});
 }
 
 void __transver_on_hang(const struct HangReply *reply) {

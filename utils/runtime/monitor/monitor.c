@@ -2,9 +2,12 @@
 /* The prebuilt runtime library: transver_rt.c, and what only transver-cc builds use.
  *
  *   stacks.h          records and symbolizes call stacks
+ *   standard-error.h  keeps messages out of the program's files
  *   reports.h         prints and suppresses reports
  *   configurations.h  runs nondeterministic automata
  *   stack-limit.h     detects stack overflows
+ *   sanitizers.h      turns the reports of AddressSanitizer into violations
+ *   leaks.h           runs LeakSanitizer at exit
  *   hang-reports.h    reports infinite loops and recursions
  *
  * This code runs in the middle of arbitrary programs. It preserves errno, and keeps its data away
@@ -18,6 +21,7 @@ extern void reach_error(void) __attribute__((visibility("hidden")));
 #define TRANSVER_MONITOR
 static int set_monitor_option(const char *name, const char *value);
 static int print_monitor_report(void);
+static void print_error_line(const char *line);
 #include "../replay/transver_rt.c"
 
 #include <link.h>
@@ -105,12 +109,16 @@ static uint64_t mix(uint64_t hash, uint64_t value) {
 }
 
 #include "stacks.h"
+#include "standard-error.h"
 
 #include "reports.h"
 
 #include "configurations.h"
 #include "hang-reports.h"
+#include "sanitizers.h"
 #include "stack-limit.h"
+
+#include "leaks.h"
 
 /* Applies an entry of TRANSVER_OPTIONS. Returns 0 if NAME is unknown. */
 static int set_monitor_option(const char *name, const char *value) {

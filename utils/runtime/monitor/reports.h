@@ -19,6 +19,7 @@ struct violation {
   const void *caller;
   struct finding *findings;
   const char *details; /* lines that follow the stack, or null */
+  const struct stack *stack; /* if it is not that of CALLER */
 };
 /* A program may replace __transver_violation() and reach_error(), so their parameters are fixed.
  * These variables are their further arguments. */
@@ -41,24 +42,28 @@ static struct slice property_of(const char *where) {
 static struct suppression {
   struct suppression *next;
   const char *property, *pattern;
+  int has_matched;
 } *suppressions;
 
 static void read_suppressions(const char *name) {
   FILE *file = open_for(name, "r");
-  for (char line[4096]; fgets(line, sizeof line, file);) {
-    char *text = line + strspn(line, " \t"), *end = text + strlen(text);
-    while (end > text && strchr(" \t\r\n", end[-1]))
+  for (char line[4096]; fscanf(file, " %4095[^\r\n]", line) == 1;) {
+    char *text = line + (strncmp(line, "\xEF\xBB\xBF", 3) ? 0 : 3), *end = line + strlen(line);
+    text += strspn(text, " \t");
+    while (end > text && strchr(" \t", end[-1]))
       *--end = 0;
+    errno = 0;
+    if ((unsigned char)*text >= 0xFE)
+      option_error("expected UTF-8, but there is the byte order mark of UTF-16 in", name);
     if (!*text || *text == '#')
       continue;
     const char *colon = strchr(text, ':');
-    errno = 0;
     if (!colon || colon == text || !colon[1])
       option_error("expected a suppression PROPERTY:PATTERN, got", text);
     const char *pattern = colon + 1 + strspn(colon + 1, " \t");
     struct suppression *rule = allocate(sizeof *rule);
-    *rule = (struct suppression){suppressions, copy_text(text, colon - text),
-                                 copy_text(pattern, end - pattern)};
+    *rule = (struct suppression){suppressions, copy_text(text, strcspn(text, ": \t")),
+                                 copy_text(pattern, end - pattern), 0};
     suppressions = rule;
   }
   fclose(file);
@@ -87,11 +92,11 @@ static int matches_name(const char *pattern, const char *name) {
 }
 
 static int is_suppressed(const struct stack *stack) {
-  for (const struct suppression *rule = suppressions; rule && stack; rule = rule->next) {
+  for (struct suppression *rule = suppressions; rule && stack; rule = rule->next) {
     if (!matches(rule->property, property_of(stack->where)))
       continue;
     if (matches_name(rule->pattern, stack->where))
-      return 1;
+      return rule->has_matched = 1;
     symbolize(stack);
     for (unsigned i = 0; i < stack->count; i++) {
       const struct symbol *symbol = symbol_at(stack->addresses[i]);
@@ -99,17 +104,22 @@ static int is_suppressed(const struct stack *stack) {
         if (!is_generated(frame) && (matches_name(rule->pattern, frame->function) ||
                                      matches_name(rule->pattern, frame->location) ||
                                      matches_name(rule->pattern, symbol->module)))
-          return 1;
+          return rule->has_matched = 1;
     }
   }
   return 0;
+}
+
+static const struct stack *stack_of(const struct violation *violation) {
+  return violation->stack ? violation->stack
+                          : record_stack(violation->where, violation->caller, MAX_FRAMES);
 }
 
 /* Marks the suppressed findings of VIOLATION, and returns whether others remain. */
 static int apply_suppressions(const struct violation *violation) {
   if (!suppressions || !violation->findings)
     return 1;
-  if (is_suppressed(record_stack(violation->where, violation->caller, MAX_FRAMES)))
+  if (is_suppressed(stack_of(violation)))
     return 0;
   int remains = 0;
   for (struct finding *finding = violation->findings; finding; finding = finding->next)
@@ -159,7 +169,7 @@ static const char *append_stack(const struct stack *stack) {
   return innermost;
 }
 
-/* Returns the replacement for the placeholder NAME (docs/reference/automata.md, "Messages"). */
+/* Returns the replacement for the placeholder NAME (docs/automata.md, "Messages"). */
 static struct slice expand(struct slice name, const char *where, const struct finding *finding) {
   if (*name.text == '@') {
     const int is_key = matches(finding->key, (struct slice){name.text + 1, name.length - 1});
@@ -202,7 +212,7 @@ static int print_monitor_report(void) {
   report_length = 0;
   append("%s\n", violation.where);
   /* The summary names the operation or, for a check at exit, the first object's origin. */
-  const struct stack *summary = record_stack(violation.where, violation.caller, MAX_FRAMES);
+  const struct stack *summary = stack_of(&violation);
   const struct slice property = property_of(violation.where);
   const int has_operation = property.text[property.length] != 0;
   const char *function = "";
@@ -228,6 +238,13 @@ static int print_monitor_report(void) {
     append("  and %u more\n", count - MAX_FINDINGS);
   if (violation.details)
     append("%s", violation.details);
+  /* A correct program must stay silent, so only a report can point to a mistyped rule. */
+  static int has_listed;
+  for (const struct suppression *rule = has_listed ? 0 : suppressions; rule; rule = rule->next)
+    if (!rule->has_matched)
+      append("  note: the suppression '%s:%s' has matched nothing\n", rule->property,
+             rule->pattern);
+  has_listed = 1;
   append("SUMMARY: TransVer: %.*s %.*s%s%s", property.length, property.text,
          location_of(summary->where).length, summary->where, *function ? " in " : "", function);
   __transver_tell(report_text);
@@ -258,25 +275,8 @@ static void raise_violation(struct violation violation) {
   announced.findings = 0;
 }
 
-/* The origin of the first leak that the allocator has found. The violation follows. */
-static __thread struct stack *leak_origin;
-
-/* Called by the allocator for the blocks that leaked from the operation WHERE. Returns 0 if the
- * leak is suppressed. */
-API int __transver_leaks(const char *where) {
-  lock();
-  read_options();
-  struct stack *origin = record_stack(where, 0, 0);
-  const int is_reported = !is_suppressed(origin);
-  unlock();
-  if (is_reported && !leak_origin)
-    leak_origin = origin;
-  return is_reported;
-}
-
 /* Reports that a check of a deterministic automaton has failed. */
 API void __transver_fails(const char *where, const char *message) {
-  struct finding finding = {0, message, "", leak_origin, 0, 1};
-  leak_origin = 0;
-  raise_violation((struct violation){where, __builtin_return_address(0), &finding, 0});
+  struct finding finding = {0, message, "", 0, 0, 1};
+  raise_violation((struct violation){where, __builtin_return_address(0), &finding, 0, 0});
 }

@@ -26,7 +26,7 @@ static void on_segmentation_fault(int number, siginfo_t *info, void *context) {
   const uintptr_t address = (uintptr_t)info->si_addr;
   if (info->si_code > 0 && address + SLACK > top && address < thread_stack.latest) {
     struct finding finding = {0, "the stack overflows", "", 0, 0, 1};
-    raise_violation((struct violation){thread_stack.where, (void *)code, &finding, 0});
+    raise_violation((struct violation){thread_stack.where, (void *)code, &finding, 0, 0});
   }
   raise(number); /* SA_RESETHAND has restored the default action */
 }

@@ -26,26 +26,30 @@ static _Unwind_Reason_Code add_frame(struct _Unwind_Context *context, void *data
   return state->count < state->limit ? _URC_NO_REASON : _URC_END_OF_STACK;
 }
 
-/* Returns up to LIMIT frames of the current stack, starting at the return address CALLER. */
-static struct stack *record_stack(const char *where, const void *caller, unsigned limit) {
+static struct stack *store_stack(const char *where, const uintptr_t *addresses, unsigned count) {
   enum { BUCKETS = 1 << 14 };
   static struct stack *table[BUCKETS];
-  struct unwinding state;
-  state.first = (uintptr_t)caller, state.count = 0, state.limit = limit;
-  if (limit)
-    _Unwind_Backtrace(add_frame, &state);
   uint64_t hash = mix(0, (uintptr_t)where);
-  for (unsigned i = 0; i < state.count; i++)
-    hash = mix(hash, state.addresses[i]);
+  for (unsigned i = 0; i < count; i++)
+    hash = mix(hash, addresses[i]);
   struct stack **link = &table[hash % BUCKETS];
   for (; *link; link = &(*link)->next)
     if ((*link)->hash == hash)
       return *link;
-  const size_t size = state.count * sizeof(uintptr_t);
+  const size_t size = count * sizeof(uintptr_t);
   *link = allocate(sizeof **link + size);
-  **link = (struct stack){0, hash, copy_text(where, strlen(where)), 0, state.count};
-  memcpy((*link)->addresses, state.addresses, size);
+  **link = (struct stack){0, hash, copy_text(where, strlen(where)), 0, count};
+  memcpy((*link)->addresses, addresses, size);
   return *link;
+}
+
+/* Returns up to LIMIT frames of the current stack, starting at the return address CALLER. */
+static struct stack *record_stack(const char *where, const void *caller, unsigned limit) {
+  struct unwinding state;
+  state.first = (uintptr_t)caller, state.count = 0, state.limit = limit;
+  if (limit)
+    _Unwind_Backtrace(add_frame, &state);
+  return store_stack(where, state.addresses, state.count);
 }
 
 /* What is known about a code address. */
@@ -157,6 +161,12 @@ static void symbolize(const struct stack *stack) {
     }
 }
 
+/* Returns whether FRAME is in TransVer's code or in a sanitizer's. */
 static int is_generated(const struct frame *frame) {
-  return strncmp(frame->function, "__transver", strlen("__transver")) == 0;
+  static const char *const prefixes[] = {"__transver", "__asan", "__interceptor_",
+                                         "___interceptor_"};
+  for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+    if (strncmp(frame->function, prefixes[i], strlen(prefixes[i])) == 0)
+      return 1;
+  return !!strstr(frame->location, "compiler-rt/");
 }

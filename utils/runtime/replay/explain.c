@@ -44,6 +44,7 @@ enum {
   MAX_NOTES = 8,
   MAX_EVENTS = 64,
   MAX_LASSOS = 64,
+  MAX_THREADS = 128,
   MAX_BLOCKS = 4096,
   MAX_TEXT = 8192
 };
@@ -116,14 +117,26 @@ static struct block blocks[MAX_BLOCKS];
 static unsigned long block_count;
 static unsigned long long queried_address;
 
-static __thread struct value values[MAX_VALUES];
-static __thread unsigned value_count;
-static __thread struct note notes[MAX_NOTES];
-static __thread unsigned note_count;
-static __thread struct event events[MAX_EVENTS];
-static __thread unsigned event_count;
-static __thread struct lasso lassos[MAX_LASSOS];
-static __thread unsigned lasso_count;
+/* What one thread has recorded. The C library would take thread-local storage of this size from
+ * every stack. With more threads than records, two may share one. */
+static struct record {
+  struct value values[MAX_VALUES];
+  struct note notes[MAX_NOTES];
+  struct event events[MAX_EVENTS];
+  struct lasso lassos[MAX_LASSOS];
+  unsigned value_count, note_count, event_count, lasso_count;
+  struct text message;
+} records[MAX_THREADS];
+
+static struct record *own(void) {
+  static unsigned used;
+  static __thread struct record *record;
+  if (!record) {
+    record = &records[__atomic_fetch_add(&used, 1, __ATOMIC_RELAXED) % MAX_THREADS];
+    record->value_count = record->note_count = record->event_count = record->lasso_count = 0;
+  }
+  return record;
+}
 
 static void start(struct text *t, int handle) {
   t->handle = handle;
@@ -254,9 +267,9 @@ static int option_value(const char *word, char *path, size_t size) {
 
 static struct value *next_value(const char *name) {
   struct value *v;
-  if (value_count == MAX_VALUES)
+  if (own()->value_count == MAX_VALUES)
     return 0;
-  v = &values[value_count++];
+  v = &own()->values[own()->value_count++];
   v->name = name;
   v->text[0] = 0;
   return v;
@@ -330,8 +343,8 @@ void __transver_value_pointer(const char *name, const volatile void *value) {
 
 void __transver_note(const char *file, int line, int column, const char *text) {
   struct note note = {file, line, column, text};
-  if (note_count < MAX_NOTES)
-    notes[note_count++] = note;
+  if (own()->note_count < MAX_NOTES)
+    own()->notes[own()->note_count++] = note;
 }
 
 static int is_same(const char *a, const char *b) { return a == b || (a && b && !strcmp(a, b)); }
@@ -341,14 +354,14 @@ static void record_event(const char *property, const char *name, const char *wha
   struct event event = {property, name, what, file, line, column};
   unsigned i = 0;
   step_moved(property, name ? "assigned" : "entered", name ? name : what, file, line, column);
-  while (i < event_count &&
-         !(is_same(events[i].property, property) && is_same(events[i].name, name)))
+  while (i < own()->event_count &&
+         !(is_same(own()->events[i].property, property) && is_same(own()->events[i].name, name)))
     i++;
   if (i == MAX_EVENTS)
     return;
-  if (i == event_count)
-    event_count++;
-  events[i] = event;
+  if (i == own()->event_count)
+    own()->event_count++;
+  own()->events[i] = event;
 }
 
 void __transver_assigned(const char *property, const char *variable, const char *file, int line,
@@ -394,14 +407,14 @@ void __transver_asked(unsigned long long at) { queried_address = at; }
  * locations. When the table is full, its last entry is overwritten. */
 static struct lasso *lasso_of(const char *property, const char *file, int line, int column) {
   struct lasso lasso = {property, file, line, column, 0, 0}, *l;
-  for (l = lassos; l < lassos + lasso_count; l++)
+  for (l = own()->lassos; l < own()->lassos + own()->lasso_count; l++)
     if (l->line == line && l->column == column && is_same(l->property, property) &&
         is_same(l->file, file))
       return l;
-  if (lasso_count < MAX_LASSOS)
-    lasso_count++;
-  lassos[lasso_count - 1] = lasso;
-  return &lassos[lasso_count - 1];
+  if (own()->lasso_count < MAX_LASSOS)
+    own()->lasso_count++;
+  own()->lassos[own()->lasso_count - 1] = lasso;
+  return &own()->lassos[own()->lasso_count - 1];
 }
 
 void __transver_round(const char *property) { lasso_of(property, 0, 0, 0)->iterations++; }
@@ -423,11 +436,11 @@ static void add_origin(struct text *to, const char *property, const char *name, 
     file = b->added.file;
     line = b->added.line;
   }
-  for (i = 0; i < event_count && !file; i++)
-    if (is_same(events[i].property, property) && events[i].name &&
-        !strncmp(events[i].name, name, length) && !events[i].name[length]) {
-      file = events[i].file;
-      line = events[i].line;
+  for (i = 0; i < own()->event_count && !file; i++)
+    if (is_same(own()->events[i].property, property) && own()->events[i].name &&
+        !strncmp(own()->events[i].name, name, length) && !own()->events[i].name[length]) {
+      file = own()->events[i].file;
+      line = own()->events[i].line;
     }
   if (!file) {
     add(to, "an unknown location");
@@ -459,15 +472,15 @@ static void add_text(struct text *to, const char *property, const char *text) {
       continue;
     }
     named |= 1u << i;
-    add(to, i < value_count ? values[i].text : "?");
+    add(to, i < own()->value_count ? own()->values[i].text : "?");
   }
-  for (i = 0; i < value_count; i++) {
+  for (i = 0; i < own()->value_count; i++) {
     if (i < 9 && named & 1u << i)
       continue;
     add(to, separator);
-    add(to, values[i].name);
+    add(to, own()->values[i].name);
     add(to, " = ");
-    add(to, values[i].text);
+    add(to, own()->values[i].text);
     separator = ", ";
   }
 }
@@ -529,8 +542,8 @@ static int is_shown(const struct event *event, const char *property, const char 
     if (strstr(text, place))
       return 1;
   }
-  for (i = 0; event->name && i < value_count; i++)
-    if (!strcmp(values[i].name, event->name))
+  for (i = 0; event->name && i < own()->value_count; i++)
+    if (!strcmp(own()->values[i].name, event->name))
       return 1;
   return !event->name;
 }
@@ -551,26 +564,26 @@ static void as_json(struct text *to, const char *file, int line, int column, con
   add_text(&part, property, text);
   add_json(to, part.bytes);
   add(to, ",\"values\":");
-  add_json_values(to, values, value_count);
+  add_json_values(to, own()->values, own()->value_count);
   add(to, ",\"notes\":[");
-  for (i = 0; i < note_count; i++) {
+  for (i = 0; i < own()->note_count; i++) {
     add(to, separator);
     add(to, "{");
-    add_json_location(to, notes[i].file, notes[i].line, notes[i].column);
+    add_json_location(to, own()->notes[i].file, own()->notes[i].line, own()->notes[i].column);
     add(to, ",\"text\":");
-    add_json(to, notes[i].text);
+    add_json(to, own()->notes[i].text);
     add(to, "}");
     separator = ",";
   }
-  for (i = 0; i < event_count; i++) {
-    if (!is_shown(&events[i], property, text))
+  for (i = 0; i < own()->event_count; i++) {
+    if (!is_shown(&own()->events[i], property, text))
       continue;
     add(to, separator);
     add(to, "{");
-    add_json_location(to, events[i].file, events[i].line, events[i].column);
+    add_json_location(to, own()->events[i].file, own()->events[i].line, own()->events[i].column);
     add(to, ",\"text\":");
     start(&part, -1);
-    add_note_text(&part, &events[i]);
+    add_note_text(&part, &own()->events[i]);
     add_json(to, part.bytes);
     add(to, "}");
     separator = ",";
@@ -593,21 +606,21 @@ static void as_text(struct text *to, const char *file, int line, int column, con
   add(to, property);
   add(to, "]\n");
   add_source(to, file, line, column);
-  for (i = 0; i < note_count; i++) {
-    add_location(to, notes[i].file, notes[i].line, notes[i].column);
+  for (i = 0; i < own()->note_count; i++) {
+    add_location(to, own()->notes[i].file, own()->notes[i].line, own()->notes[i].column);
     add(to, "note: ");
-    add(to, notes[i].text);
+    add(to, own()->notes[i].text);
     add(to, "\n");
-    add_source(to, notes[i].file, notes[i].line, notes[i].column);
+    add_source(to, own()->notes[i].file, own()->notes[i].line, own()->notes[i].column);
   }
-  for (i = 0; i < event_count; i++) {
-    if (!is_shown(&events[i], property, text))
+  for (i = 0; i < own()->event_count; i++) {
+    if (!is_shown(&own()->events[i], property, text))
       continue;
-    add_location(to, events[i].file, events[i].line, events[i].column);
+    add_location(to, own()->events[i].file, own()->events[i].line, own()->events[i].column);
     add(to, "note: ");
-    add_note_text(to, &events[i]);
+    add_note_text(to, &own()->events[i]);
     add(to, "\n");
-    add_source(to, events[i].file, events[i].line, events[i].column);
+    add_source(to, own()->events[i].file, own()->events[i].line, own()->events[i].column);
   }
   if (lasso) {
     unsigned long long loop = lasso->iterations - lasso->stem;
@@ -630,16 +643,15 @@ static void note_block(const char *property, const char *text) {
 
 int __transver_explain(const char *file, int line, int column, const char *property,
                        const char *text) {
-  static __thread struct text message;
   struct lasso *lasso = 0;
   char path[4096];
   int is_written, error = errno; /* preserved for the program */
   unsigned i;
-  for (i = 0; i < lasso_count; i++)
-    if (lassos[i].file && is_same(lassos[i].property, property) &&
-        (!lasso ||
-         (lassos[i].line == line && lassos[i].column == column && is_same(lassos[i].file, file))))
-      lasso = &lassos[i];
+  for (i = 0; i < own()->lasso_count; i++)
+    if (own()->lassos[i].file && is_same(own()->lassos[i].property, property) &&
+        (!lasso || (own()->lassos[i].line == line && own()->lassos[i].column == column &&
+                    is_same(own()->lassos[i].file, file))))
+      lasso = &own()->lassos[i];
   if (lasso)
     lasso->iterations = lasso_of(property, 0, 0, 0)->iterations;
   note_block(property, text);
@@ -647,19 +659,19 @@ int __transver_explain(const char *file, int line, int column, const char *prope
     int handle = open_file(path, O_WRONLY | O_CREAT | O_APPEND);
     is_written = handle >= 0;
     if (is_written) {
-      start(&message, handle);
-      as_json(&message, file, line, column, property, text, lasso);
-      flush(&message);
-      is_written = !message.is_bad;
+      start(&own()->message, handle);
+      as_json(&own()->message, file, line, column, property, text, lasso);
+      flush(&own()->message);
+      is_written = !own()->message.is_bad;
       close_file(handle);
     }
   } else {
-    start(&message, 2);
-    as_text(&message, file, line, column, property, text, lasso);
-    flush(&message);
-    is_written = !message.is_bad;
+    start(&own()->message, 2);
+    as_text(&own()->message, file, line, column, property, text, lasso);
+    flush(&own()->message);
+    is_written = !own()->message.is_bad;
   }
-  value_count = note_count = 0;
+  own()->value_count = own()->note_count = 0;
   queried_address = 0;
   errno = error;
   return is_written;

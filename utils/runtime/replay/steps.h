@@ -68,11 +68,11 @@ void __transver_step(const char *file, int line, int column, const char *functio
     s->column = column;
     s->function = function;
     s->text = text;
-    for (; s->value_count < value_count && s->value_count < STEP_VALUES; s->value_count++)
-      s->values[s->value_count] = values[s->value_count];
+    for (; s->value_count < own()->value_count && s->value_count < STEP_VALUES; s->value_count++)
+      s->values[s->value_count] = own()->values[s->value_count];
     end_step();
   }
-  value_count = 0;
+  own()->value_count = 0;
 }
 
 /* transver_rt.c calls this for each input, and __transver_write_steps() on a violation. TYPE must

@@ -67,6 +67,7 @@ static struct {
 #ifndef TRANSVER_MONITOR /* monitor/monitor.c adds options and longer reports */
 #define set_monitor_option(name, value) 0
 #define print_monitor_report() 0
+#define print_error_line(line) fprintf(stderr, "%s\n", line)
 #endif
 
 static void option_error(const char *what, const char *name) {
@@ -108,7 +109,7 @@ API void __transver_tell(const char *line) {
   if (*runtime.report)
     report(line);
   else
-    fprintf(stderr, "%s\n", line);
+    print_error_line(line);
 }
 
 static void report_violation(void) {

@@ -14,7 +14,7 @@ namespace transver {
 
 Code expandINFERRED(Firing &F, const CExpr &Call) {
   const Expr *E = F.bound(Call.Operands[1]->Number).E;
-  const ValueFacts Facts = F.Unit.Inferred->about(E, F.S);
+  const ValueFacts Facts = F.Unit.Inferred->about(E);
   if (Facts.empty())
     return "1";
   const Code Value = F.expression(*Call.Operands[1]);
@@ -26,13 +26,13 @@ Code expandINFERRED(Firing &F, const CExpr &Call) {
     return Check.empty() ? "1" : c::parens(Check);
   }
   Codes All = {"1"};
-  if (const uint64_t Size = Facts.Buffer.Capacity)
+  if (const uint64_t Size = Facts.Capacity)
     All.push_back(
         c::quote("(((const volatile char *)$0)[$1], 1)", Value, Size - 1));
   if (Facts.IsString)
     All.push_back(c::quote("$0((const char *)$1) <= $2ULL",
                            lengthFunction(F.Unit, "strlen", "char"), Value,
-                           std::min<uint64_t>(Facts.Buffer.Length, INT64_MAX)));
+                           INT64_MAX));
   return c::parens(c::quote("$0 ? $1 : $2", Value, c::list(All, " && "),
                             Facts.IsNonNull ? "0" : "1"));
 }
@@ -45,32 +45,12 @@ Code expandIF_PROVED(Firing &F, const CExpr &Call) {
 }
 
 Code expandINITIALIZED(Firing &F, const CExpr &Call) {
-  Code Flag = expandASSIGNED(F, Call);
-  if (!F.Unit.Inferred->IsMemoryInitialized)
-    return Flag;
-  F.Unit.Shared.line(c::statements(
-      "extern long __msan_test_shadow(const volatile void *, unsigned long);"));
-  return c::parens(
-      c::quote("$0 && __msan_test_shadow(&(long){(long)$1}, sizeof(long)) < 0",
-               Flag, F.expression(*Call.Operands[1])));
+  return expandASSIGNED(F, Call);
 }
 
-Code expandOWNED(Firing &F, const CExpr &Call) {
-  if (!F.Unit.Inferred->Owned.HasNoInvalidFree)
-    return "1";
-  F.Unit.Shared.line(c::statements(
-      "extern int __sanitizer_get_ownership(const volatile void *);"));
-  return c::parens(c::quote("!$0 || __sanitizer_get_ownership($0)",
-                            F.expression(*Call.Operands[1])));
-}
-
-Code expandLEAK_FREE(Firing &F, const CExpr &) {
-  if (!F.Unit.Inferred->Owned.HasNoLeak)
-    return "1";
-  F.Unit.Shared.line(
-      c::statements("extern int __lsan_do_recoverable_leak_check(void);"));
-  return c::parens("!__lsan_do_recoverable_leak_check()");
-}
+// No analysis infers these, so there is nothing to refute.
+Code expandOWNED(Firing &, const CExpr &) { return "1"; }
+Code expandLEAK_FREE(Firing &, const CExpr &) { return "1"; }
 
 Code expandRACE_FREE(Firing &F, const CExpr &Call) {
   if (F.Unit.Inferred->Racy->count(F.S.E->Op.Node))

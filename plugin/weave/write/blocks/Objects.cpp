@@ -76,16 +76,8 @@ Code baseOf(Firing &F, const Expr *E, const LValuePath &Path) {
   const Expr *Pointer = Path.base();
   if (!Pointer)
     return addressOf(F, E, Path);
-  if (F.Program.isValueAvailable(Pointer)) {
-    // With separate compilation, use the address of the accessed member instead
-    // of the base pointer. An intrusive list ends in a pointer that is computed
-    // from the list head as if the head were a member of an element. The
-    // run-time allocator would attribute that pointer to a neighboring block.
-    if (F.Unit.Opts.IsPart && Path.isDirect())
-      return c::parens(
-          c::quote("$0 ? $1 : 0", partOf(F, Pointer), addressOf(F, E, Path)));
+  if (F.Program.isValueAvailable(Pointer))
     return asNumber(F, partOf(F, Pointer));
-  }
   Code Address = addressOf(F, E, Path);
   if (!Path.isDirect() || Address.empty())
     return Address; // The base pointer cannot be recovered.

@@ -68,7 +68,7 @@ const Expr *getWitnessCondition(const Stmt *S) {
 }
 
 Code emitStep(Firing &F, SourceLocation Where, StringRef Kind, StringRef Text) {
-  return c::call("__transver_step", {placeArguments(Where, F.Context),
+  return c::call("__transver_step", {placeArguments(Where, F.Unit),
                                      c::literal(F.Program.F.getName()),
                                      c::literal(Kind), c::literal(Text)});
 }

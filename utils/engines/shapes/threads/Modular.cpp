@@ -3,7 +3,7 @@
 
 #include "engines/shapes/threads/Modular.h"
 #include "analysis/races/LockSets.h"
-#include "analysis/value/Memory.h"
+#include "analysis/value/MemoryFacts.h"
 #include "engines/shapes/threads/Counters.h"
 #include "engines/shapes/threads/LockInvariants.h"
 #include "output/Object.h"

@@ -1,7 +1,7 @@
 //===- ArraySegments.cpp - Operations on array segments -------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "engines/shapes/transfer/Memory.h"
+#include "engines/shapes/transfer/MemoryAccess.h"
 
 namespace transver::shape {
 

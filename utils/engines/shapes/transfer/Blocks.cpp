@@ -10,7 +10,7 @@
 #include "engines/shapes/abstraction/Fold.h"
 #include "engines/shapes/domain/Patterns.h"
 #include "engines/shapes/transfer/Arithmetic.h"
-#include "engines/shapes/transfer/Memory.h"
+#include "engines/shapes/transfer/MemoryAccess.h"
 
 using namespace clang;
 

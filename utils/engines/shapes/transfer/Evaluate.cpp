@@ -5,7 +5,7 @@
 #include "cfa/EvaluationOrder.h"
 #include "engines/shapes/transfer/Alignment.h"
 #include "engines/shapes/transfer/Arithmetic.h"
-#include "engines/shapes/transfer/Memory.h"
+#include "engines/shapes/transfer/MemoryAccess.h"
 #include "engines/shapes/transfer/Objects.h"
 #include "engines/shapes/transfer/Primitives.h"
 #include "support/Compat.h"

@@ -3,7 +3,7 @@
 
 #include "support/Formats.h"
 #include "engines/shapes/transfer/Arithmetic.h"
-#include "engines/shapes/transfer/Memory.h"
+#include "engines/shapes/transfer/MemoryAccess.h"
 #include "engines/shapes/transfer/Primitives.h"
 #include "llvm/Support/Regex.h"
 

@@ -3,7 +3,7 @@
 
 #include "engines/shapes/transfer/Objects.h"
 #include "engines/shapes/transfer/Evaluate.h"
-#include "engines/shapes/transfer/Memory.h"
+#include "engines/shapes/transfer/MemoryAccess.h"
 #include "support/ModelCode.h"
 #include "support/ast/Attributes.h"
 

@@ -4,7 +4,7 @@
 #include "engines/shapes/transfer/Primitives.h"
 #include "engines/shapes/abstraction/GarbageCollect.h"
 #include "engines/shapes/transfer/Arithmetic.h"
-#include "engines/shapes/transfer/Memory.h"
+#include "engines/shapes/transfer/MemoryAccess.h"
 #include "engines/shapes/transfer/Objects.h"
 #include "support/Compat.h"
 #include "support/Library.h"

@@ -9,7 +9,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "engines/shapes/transfer/Arithmetic.h"
-#include "engines/shapes/transfer/Memory.h"
+#include "engines/shapes/transfer/MemoryAccess.h"
 
 using namespace clang;
 

@@ -6,12 +6,13 @@
  * --wrap for each __wrap_ function below. A fault is identified by its kind and code address only;
  * the sanitizers describe it later, when the driver runs its reproducer. */
 
-enum fault_kind { MEMORY, ARITHMETIC, STACK, LEAK, HANG, ASSERTION, AUTOMATON };
-static const char *const fault_names[] = {"memory", "arithmetic", "stack",    "leak",
-                                          "hang",   "assertion",  "automaton"};
+static const char *const fault_names[] = {
+#define FAULT(kind, name, reports) name,
+#include "fault-kinds.def"
+};
 
 struct fault {
-  enum fault_kind kind;
+  enum FaultKind kind;
   uint64_t site;
   const struct tv_step *step;
   unsigned region; /* Tells apart the red zones of global variables, which a reproducer arranges
@@ -118,7 +119,7 @@ static int has_fault(uint64_t site) {
 }
 
 /* PLACE is a result of extend_site(). */
-static void add_fault(enum fault_kind kind, uintptr_t place) {
+static void add_fault(enum FaultKind kind, uintptr_t place) {
   const uint64_t site = mix(mix(0, place), kind);
   if (outcome.is_abandoned || has_fault(site))
     return;
@@ -162,7 +163,7 @@ static int is_misuse(uintptr_t address) {
 
 static _Noreturn void invalid_access(uintptr_t address, uintptr_t site) {
   if (!is_misuse(address))
-    add_fault(MEMORY, site);
+    add_fault(MemoryFault, site);
   extern char _end[];
   if (outcome.count && address < (uintptr_t)_end)
     outcome.faults[outcome.count - 1].region = address / 64 % 8;
@@ -173,10 +174,10 @@ static _Noreturn void invalid_access(uintptr_t address, uintptr_t site) {
   void __wrap___asan_report_##name##_noabort(uintptr_t address) {      \
     invalid_access(address, call_site(__builtin_frame_address(0), 2)); \
   }
-#define ON_ARITHMETIC(name)                                                          \
-  void __wrap___ubsan_handle_##name(void) {                                          \
-    if (tv_in_call)                                                                  \
-      add_fault(ARITHMETIC, extend_site(0, (uintptr_t)__builtin_return_address(0))); \
+#define ON_ARITHMETIC(name)                                                               \
+  void __wrap___ubsan_handle_##name(void) {                                               \
+    if (tv_in_call)                                                                       \
+      add_fault(ArithmeticFault, extend_site(0, (uintptr_t)__builtin_return_address(0))); \
   }
 #define ON_FATAL(name, kind)                                   \
   void __wrap_##name(void) {                                   \
@@ -221,7 +222,7 @@ void __asan_on_error(void) { in_report = 1; }
 static void on_sanitizer_report(const char *report) {
   (void)report;
   if (tv_in_call && !is_misuse((uintptr_t)__asan_get_report_address()))
-    add_fault(MEMORY, unwind(WITH_CALLER));
+    add_fault(MemoryFault, unwind(WITH_CALLER));
   outcome.is_abandoned = in_report = 1;
 }
 
@@ -240,13 +241,13 @@ static void on_unknown_free(void *pointer) {
 static void on_limit(int is_one_block) {
   outcome.is_slow = !is_one_block;
   if (outcome.is_slow && tv_pumped_size < TV_PADDING)
-    add_fault(HANG, unwind(FUNCTIONS));
+    add_fault(HangFault, unwind(FUNCTIONS));
   abandon();
 }
 
 /* Woven automata call these two functions. */
 void __transver_violation(const char *where) {
-  add_fault(AUTOMATON, extend_site(0, (uintptr_t)where));
+  add_fault(AutomatonFault, extend_site(0, (uintptr_t)where));
   abandon();
 }
 static unsigned choices_until_yes;
@@ -275,15 +276,16 @@ static void __transver_on_signal(int number, siginfo_t *info, void *context) {
     tv_in_call = 0;
     outcome.is_slow = 1;
     if (tv_pumped_size < TV_PADDING)
-      add_fault(HANG, unwind(FUNCTIONS));
+      add_fault(HangFault, unwind(FUNCTIONS));
   } else if (tv_in_call) {
     tv_in_call = 0;
     if (number == SIGSEGV && address + 4096 - stack < 1 << 20)
-      add_fault(STACK, unwind(CYCLE));
+      add_fault(StackFault, unwind(CYCLE));
     else if (number == SIGSEGV && code == address) /* Unrelated calls have the target null. */
-      add_fault(MEMORY, extend_site(0, outcome.invalid_call = *return_address - 1));
+      add_fault(MemoryFault, extend_site(0, outcome.invalid_call = *return_address - 1));
     else if (number != SIGABRT)
-      add_fault(MEMORY, is_in_library((void *)code) ? extend_site(0, code) : unwind(WITH_CALLER));
+      add_fault(MemoryFault,
+                is_in_library((void *)code) ? extend_site(0, code) : unwind(WITH_CALLER));
   }
   abandon_at(stack);
 }

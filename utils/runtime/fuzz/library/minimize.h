@@ -10,7 +10,7 @@ struct minimizer {
 };
 
 static unsigned limit_for(struct fault fault) {
-  return fault.kind == STACK ? LONG_LIMIT : NORMAL_LIMIT;
+  return fault.kind == StackFault ? LONG_LIMIT : NORMAL_LIMIT;
 }
 
 static int still_fails(const struct minimizer *m) {
@@ -18,11 +18,11 @@ static int still_fails(const struct minimizer *m) {
     return 0;
   for (unsigned i = 0; i < changed_blocks.count; i++)
     __start___sancov_cntrs[changed_blocks.indices[i]] = 0;
-  execute(m->sequence, m->fault.kind == HANG ? SHORT_LIMIT : limit_for(m->fault));
+  execute(m->sequence, m->fault.kind == HangFault ? SHORT_LIMIT : limit_for(m->fault));
   /* On a busy machine, any execution may exceed the short limit once. */
-  if (m->fault.kind == HANG && outcome.is_slow)
+  if (m->fault.kind == HangFault && outcome.is_slow)
     execute(m->sequence, SHORT_LIMIT);
-  return m->fault.kind == HANG ? outcome.is_slow : has_fault(m->fault.site);
+  return m->fault.kind == HangFault ? outcome.is_slow : has_fault(m->fault.site);
 }
 
 /* Assigns VALUE to PLACE, unless the fault then disappears. Yields true if PLACE has changed. */
@@ -58,7 +58,7 @@ static void minimize_calls(const struct minimizer *m) {
     (void)TRY(m, call->failing_allocation, 0);
     minimize_failure(m, call);
     /* A new leak on a changed error path must not shrink to an old leak of the same allocation. */
-    if (m->fault.kind == LEAK && call->failing_allocation != removed.failing_allocation &&
+    if (m->fault.kind == LeakFault && call->failing_allocation != removed.failing_allocation &&
         proximity_to_change() < m->fault.proximity)
       *call = removed;
     (void)TRY(m, call->repetitions, 0);
@@ -138,7 +138,7 @@ static void minimize_data(const struct minimizer *m, struct tv_field *field) {
         at += chunk;
   /* A recursion keeps its depth, so that it also overflows the smaller frames of other builds. */
   while (
-      m->fault.kind != STACK &&
+      m->fault.kind != StackFault &&
       TRY(m, field->number, TV_WITH_COPIES(field->number, TV_PUMP_COPIES(field->number) * 3 / 4)))
     continue;
 }

@@ -112,7 +112,7 @@ static void find_leaks(void) {
   /* A structure is usually allocated from its root, so this reports only the root. */
   for (unsigned block = 1; block <= tv_block_count; block++)
     if (is_unmarked(&tv_blocks[block])) {
-      add_fault(LEAK, tv_blocks[block].site);
+      add_fault(LeakFault, tv_blocks[block].site);
       tv_mark_block(block);
     }
 }
@@ -196,7 +196,7 @@ static int is_new(const struct tv_sequence *sequence, struct fault fault) {
   for (unsigned i = 0; i < sequence->count; i++)
     fails_allocation |= sequence->calls[i].failing_allocation != 0;
   const uint64_t key = mix(fault.site, fails_allocation + 2 * fault.proximity);
-  const int is_expensive = fault.kind == HANG || fault.kind == STACK;
+  const int is_expensive = fault.kind == HangFault || fault.kind == StackFault;
   const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 14);
   return claim(mix(mix(key, age), (uintptr_t)fault.step + fault.region)) &&
          claim_one_of(mix(key, is_expensive ? 0 : age), is_expensive ? 1 : 3);
@@ -234,7 +234,7 @@ static void record(const uint8_t *data, size_t size, struct fault fault) {
   /* The process may not survive the minimization of a fault that corrupts memory. */
   write_trace(&sequence, fault, create_candidate(number, ".original"));
   /* Much that an entry point does is as slow as a hang. */
-  if (fault.kind != HANG || mode < CampaignFuzzTargets)
+  if (fault.kind != HangFault || mode < CampaignFuzzTargets)
     minimize(&sequence, fault);
   write_trace(&sequence, fault, create_candidate(number, ".minimal"));
   /* The input joins the kept corpus, so that the next campaign finds the fault at once. */
@@ -280,7 +280,7 @@ static int is_hang(const struct tv_sequence *sequence, struct fault *fault) {
   spent += ticks - start_tick;
   const int is_waiting = ticks - start_tick > LONG_LIMIT && clock() - start < CLOCKS_PER_SEC / 100;
   /* A recursion may need more than the normal limit to exhaust the stack. */
-  if (outcome.count && outcome.faults[outcome.count - 1].kind == STACK) {
+  if (outcome.count && outcome.faults[outcome.count - 1].kind == StackFault) {
     *fault = outcome.faults[outcome.count - 1];
     fault->proximity = proximity_to_change();
     return 1;
@@ -289,7 +289,7 @@ static int is_hang(const struct tv_sequence *sequence, struct fault *fault) {
     fault->site = stuck_at;
   /* Decompressors and interpreters are often slow, and the driver needs seconds to see that. */
   return outcome.is_slow && (stuck_at || (!is_waiting && (mode < CampaignFuzzTargets ||
-                                                          claim_one_of(mix(HANG, age), 2))));
+                                                          claim_one_of(mix(HangFault, age), 2))));
 }
 
 /* Records FAULT unless it is known, and returns true if it did. Variants of a known fault, and
@@ -299,16 +299,16 @@ static int examine(const uint8_t *data, size_t size, const struct tv_sequence *s
   enum { PROMISING, VARIANT, UNRELATED };
   static unsigned spent[UNRELATED + 1];
   const uint64_t key = mix(fault.site, 8 + fault.proximity);
-  const int class = changed_blocks.count && !fault.proximity ? UNRELATED
-                    : fault.kind != HANG && is_claimed(key)  ? VARIANT
-                                                             : PROMISING;
+  const int class = changed_blocks.count && !fault.proximity     ? UNRELATED
+                    : fault.kind != HangFault && is_claimed(key) ? VARIANT
+                                                                 : PROMISING;
   if (!strstr(requested_faults, fault_names[fault.kind]) ||
       (class != PROMISING && spent[class] > 3 * LONG_LIMIT + ticks / 10))
     return 0;
   const unsigned start = ticks;
   claim(key);
   const int is_recorded =
-      (fault.kind != HANG || is_hang(sequence, &fault)) && is_new(sequence, fault);
+      (fault.kind != HangFault || is_hang(sequence, &fault)) && is_new(sequence, fault);
   if (is_recorded)
     record(data, size, fault);
   spent[class] += ticks - start;
@@ -405,7 +405,7 @@ static void initialize(void) {
   suspended_until = calloc(tv_step_count, sizeof *suspended_until);
   tv_keeps_calls = mode != CampaignCalls;
   requested_faults = getenv("TRANSVER_FAULTS");
-  finds_leaks = strstr(requested_faults, fault_names[LEAK]) != NULL;
+  finds_leaks = strstr(requested_faults, fault_names[LeakFault]) != NULL;
   pause_hang_detector(1);
   avoid_fatal_inputs();
   initialize_schedule();

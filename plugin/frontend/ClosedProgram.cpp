@@ -1,0 +1,194 @@
+//===- ClosedProgram.cpp - Making the environment part of a program -------===//
+// SPDX-License-Identifier: Apache-2.0
+
+#include "frontend/ClosedProgram.h"
+#include "automaton/DiagnosticSink.h"
+#include "frontend/Units.h"
+#include "passes/entry/ExternalStubs.h"
+#include "passes/entry/InputUsage.h"
+#include "passes/link/AllocationFailures.h"
+#include "passes/link/BuiltinAccesses.h"
+#include "passes/link/BuiltinAliases.h"
+#include "passes/link/Cleanups.h"
+#include "passes/link/Hardware.h"
+#include "passes/link/ScanfCalls.h"
+#include "passes/link/StrengthReduction.h"
+#include "passes/link/TaskIdioms.h"
+#include "passes/link/UninitializedInputs.h"
+#include "support/Compat.h"
+#include "support/Inputs.h"
+#include "support/Library.h"
+#include "weave/OpenUnit.h"
+#include "weave/discharge/AutomatonQueries.h"
+#include "weave/discharge/PatternMistakes.h"
+#include "weave/ghost/AssignedFlags.h"
+#include "weave/unit/OtherUnits.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// Returns true if an idle loop should become an exit: leaks are checked or the
+/// program \p IsTested, and no other automaton can tell the difference.
+static bool mayExitWhenIdle(const LoadedAutomata &Automata, bool IsTested) {
+  bool ChecksLeaks = false;
+  for (const WovenAutomaton &W : Automata.all())
+    if (onlyChecksLeaks(*W.A))
+      ChecksLeaks = true;
+    else if (matchesExit(*W.A) || W.A->isPerLoopOrFunction() ||
+             W.A->States.size() > 1 || (W.IsUsers && W.A->BlockSets.empty()))
+      return false;
+  return ChecksLeaks || IsTested;
+}
+
+/// Returns true if the source text of some automaton contains \p Part. This
+/// approximates whether an automaton matches a function with such a name.
+static bool mentionsText(const LoadedAutomata &Automata, StringRef Part) {
+  return llvm::any_of(Automata.Entries, [&](const auto &Each) {
+    return llvm::any_of(Each->Text.Buffers, [&](const auto &Text) {
+      return Text->getBuffer().contains(Part);
+    });
+  });
+}
+
+/// Returns true if \p A has several states or an action other than an
+/// assertion, so that one event can affect later checks.
+static bool hasState(const Automaton &A) {
+  return A.States.size() > 1 || A.anyTransition([](const Transition &T) {
+    return llvm::any_of(T.Actions, [](const Action &Each) {
+      return Each.K != Action::Kind::Assert;
+    });
+  });
+}
+
+bool namesExist(const LoadedAutomata &Automata, const ASTContext &Context) {
+  return llvm::all_of(Automata.all(), [&](const WovenAutomaton &W) {
+    return !W.IsUsers || !hasMistakenCallee(*W.A, Context);
+  });
+}
+
+Signals analyzeSignals(ASTContext &Context, const TokenBuffer &Tokens,
+                       const ModelOptions &Given,
+                       const LoadedAutomata &Automata, AroundProgram &Around) {
+  Signals Found;
+  std::string Functions;
+  compat::runOnThread(StackBytes, [&] {
+    Found = instrumentSignals(Context, Tokens, Functions);
+  });
+  if (Found.MaxSignals &&
+      (!Given.Main.Function.empty() ||
+       llvm::any_of(Automata.all(), [&](const WovenAutomaton &Each) {
+         // A user's automaton may observe that a handler ends the program or
+         // changes the automaton's state. The engines' built-in checks are not
+         // considered.
+         return (Each.IsUsers && (Found.MayEnd || hasState(*Each.A))) ||
+                (Found.MayEnd && matchesExit(*Each.A)) ||
+                (Found.Calls && Each.A->States.size() > 1);
+       }))) {
+    Found = Signals();
+    Found.AreModeled = false;
+  }
+  if (!Found.Passed.empty())
+    Around.Before += Functions;
+  return Found;
+}
+
+void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
+                         const ModelOptions &Given, const Options &Opts,
+                         const LoadedAutomata &Automata, const ModelLibrary &W,
+                         UnitText &Program, AroundProgram &Always) {
+  const bool HasSignals = !Program.Passed.empty();
+  if (Opts.Shapes == ShapesKind::None &&
+      llvm::none_of(Automata.all(), [](const WovenAutomaton &Each) {
+        return usesAssigned(*Each.A);
+      }))
+    compat::runOnThread(StackBytes, [&] {
+      Program.AddedInitializers = initializeWithInputs(Context, Always.Before);
+    });
+  if (Given.AllMayFail)
+    compat::runOnThread(StackBytes, [&] {
+      Program.Redirects =
+          injectAllocationFailures(Context, Always.Before, [&](StringRef Name) {
+            return W.mayHave(Name);
+          });
+    });
+  else if (Given.MayFail)
+    compat::runOnThread(StackBytes, [&] {
+      Program.Redirects = injectReallocFailures(Context, Always.Before);
+    });
+  if (!Given.HasLibrary && Opts.LoopAbstraction == LoopAbstractionKind::None &&
+      !llvm::is_contained(Given.Macros, NativeModelsMacro) &&
+      !mentionsText(Automata, "scanf"))
+    compat::runOnThread(StackBytes, [&] {
+      specializeScans(Context, Always.Before, Program.Redirects);
+    });
+  compat::runOnThread(StackBytes, [&] {
+    redirectBuiltinAliases(Context, Always.Before, Program.Redirects);
+    spellOutDataModel(Context, Tokens, Program.Rewritten);
+    modelHardware(Context, Tokens, Given.hasModelLimits(), Always.Before,
+                  Program.Rewritten);
+    llvm::append_range(Program.Rewritten, lowerCleanups(Context, Tokens));
+    if (!HasSignals &&
+        llvm::any_of(Automata.all(), [](const WovenAutomaton &Each) {
+          return matchesAccesses(*Each.A);
+        }))
+      exposeBuiltinAccesses(Context, Always.Before, Program.Passed);
+    if (Opts.LoopAbstraction == LoopAbstractionKind::Search && !Automata.Then &&
+        Opts.Candidates.empty() && !HasSignals && Program.Rewritten.empty())
+      reduceStrength(Context, Tokens, Program.Rewritten);
+    if (Given.hasHarness() || !Opts.Condition.empty())
+      return;
+    std::string Reason;
+    if (!Opts.IsReadable && isWorthPruning(Context) &&
+        namesExist(Automata, Context))
+      Program.EntryFunction = findEntry(Context, "main", Reason);
+    const ReachableScope Reachable(Context);
+    normalizeDialect(Context, Tokens, Always.Before, Program.Rewritten);
+    if (Opts.Shapes == ShapesKind::None &&
+        mayExitWhenIdle(Automata,
+                        Given.HasLibrary && isWrittenForVerifiers(Context)))
+      exitAtIdleLoops(Context, Tokens, Always.Before, Program.Rewritten);
+    const bool IsExecuted = !Given.hasModelLimits();
+    if (IsExecuted)
+      trapKernelAssembly(Context, Tokens, Program.Rewritten);
+    Always.After += emitFallbacks(Context, IsExecuted);
+  });
+}
+
+std::string generateHarness(const ModelOptions &Given,
+                            const ASTContext &Context,
+                            const TokenBuffer &Tokens, Options &Opts,
+                            const LoadedAutomata &Automata, Replacements &Edits,
+                            std::string &Before) {
+  DiagnosticsEngine &Diags = Context.getDiagnostics();
+  Entry Main = Given.Main;
+  std::string Nearest, Reason;
+  const FunctionDecl *F = findEntry(Context, Main.Function, Nearest);
+  if (!F) {
+    error(Diags, "no function '" + Main.Function + "' is defined here" +
+                     didYouMean(Nearest));
+    return "";
+  }
+  Main.LogsPreconditions = !needsLowering(Opts.Prof, 0) &&
+                           Opts.LoopAbstraction == LoopAbstractionKind::None;
+  Opts.CannotLeak = !InputUsage(*F).MayAllocate;
+  Main.ChecksExit =
+      !Given.ChecksReturn &&
+      llvm::any_of(Automata.all(), [&](const WovenAutomaton &A) {
+        return matchesExit(*A.A) && !(Opts.CannotLeak && onlyChecksLeaks(*A.A));
+      });
+  if (!Main.Stated.empty()) {
+    ModelDeclarations Declarations(Context);
+    if (const Requirement *Unchecked =
+            checkRequirements(*F, Tokens, Main.Stated, Declarations, Edits))
+      Opts.UncheckedRequirement = "calls of " + Unchecked->Function +
+                                  "() are not checked for its precondition";
+    Before += Declarations.text().str();
+  }
+  std::string Text = emitHarness(*F, Main, Reason);
+  if (Text.empty())
+    errorAt(Diags, F->getLocation(), "'%0': %1") << Main.Function << Reason;
+  return Text;
+}
+
+} // namespace transver

@@ -1,0 +1,96 @@
+//===- Causes.cpp - Grouping faults by their cause ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
+
+#include "driver/fuzzing/Causes.h"
+
+using namespace llvm;
+
+namespace transver {
+
+int rankOf(const FaultCandidate &C) {
+  return 8 * C.Doubt.empty() + 4 * !C.Entry.empty() +
+         2 * C.FailedAllocation.empty() + C.ExtremeArgument.empty();
+}
+
+/// A message of this length is unlikely to recur by chance.
+constexpr size_t DistinctiveMessageSize = 80;
+
+/// Returns true if \p A and \p B probably have one cause.
+static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
+  if (!A.isCertain() && A.Trigger.IsDoubtSpecific &&
+      A.Trigger.Doubt == B.Trigger.Doubt)
+    return true;
+  if (A.Property != B.Property || A.IsInBase != B.IsInBase)
+    return false;
+  if (A.Trigger.Kind == StackFault &&
+      count_if(B.Stacks[0].Frames, [&](const SourceLine &Frame) {
+        return any_of(A.Stacks[0].Frames, [&](const SourceLine &Other) {
+          return Other.Function == Frame.Function;
+        });
+      }) > 8)
+    return true;
+  const auto FreedAt = [](const LibraryBug &Bug) {
+    std::string Path;
+    if (Bug.Stacks.size() > 1 && Bug.Stacks[1].Title == "freed")
+      for (const SourceLine &Frame :
+           ArrayRef<SourceLine>(Bug.Stacks[1].Frames).take_front(3))
+        Path += Frame.Function + std::to_string(Frame.Line);
+    return Path;
+  };
+  const auto Agree = [](StringRef X, StringRef Y) {
+    return !X.empty() && X == Y;
+  };
+  const auto Shows = [](const LibraryBug &X, const LibraryBug &Y) {
+    return any_of(X.Companions, [&](const SourceLine &At) {
+      return At.Function == Y.Where.Function && At.Line == Y.Where.Line;
+    });
+  };
+  return (A.Where.File == B.Where.File &&
+          A.Where.Function == B.Where.Function &&
+          (Shows(A, B) || Shows(B, A) || !B.isCertain() ||
+           A.isInterrupted())) ||
+         (A.Trigger.Kind == LeakFault && Shows(A, B) && Shows(B, A)) ||
+         // A long assertion that is repeated states one invariant.
+         (A.Trigger.Kind == AssertionFault &&
+          A.Message.size() > DistinctiveMessageSize &&
+          A.Message == B.Message) ||
+         Agree(FreedAt(A), FreedAt(B)) ||
+         Agree(A.Trigger.ExtremeArgument, B.Trigger.ExtremeArgument) ||
+         Agree(A.Trigger.FailedAllocation, B.Trigger.FailedAllocation) ||
+         (A.Trigger.Kind == MemoryFault &&
+          Agree(A.Trigger.Derivation, B.Trigger.Derivation));
+}
+
+std::vector<LibraryBug> groupByCause(std::vector<LibraryBug> Faults) {
+  std::vector<LibraryBug> Bugs;
+  llvm::sort(Faults, [](const LibraryBug &A, const LibraryBug &B) {
+    return std::tuple(!A.IsAnnounced, -rankOf(A.Trigger),
+                      A.Trigger.Source.size()) <
+           std::tuple(!B.IsAnnounced, -rankOf(B.Trigger),
+                      B.Trigger.Source.size());
+  });
+  for (LibraryBug &Fault : Faults) {
+    const auto Same = find_if(
+        Bugs, [&](const LibraryBug &Bug) { return haveSameCause(Bug, Fault); });
+    if (Same == Bugs.end() || Fault.IsAnnounced) {
+      Bugs.push_back(std::move(Fault));
+      continue;
+    }
+    // The grouping is a guess, so keep the stacks that show something new.
+    const ArrayRef<SourceLine> Top =
+        ArrayRef<SourceLine>(Fault.Stacks[0].Frames).take_front(2);
+    if (Fault.isCertain() && none_of(Same->Stacks, [&](const CallStack &Known) {
+          return Known.Frames[0].Line == Top[0].Line &&
+                 (Top.size() < 2 || Known.Frames.size() < 2 ||
+                  Known.Frames[1].Function == Top[1].Function);
+        }))
+      Same->Stacks.push_back({SimilarFaultTitle.str(), Fault.Stacks[0].Frames});
+  }
+  llvm::sort(Bugs, [](const LibraryBug &A, const LibraryBug &B) {
+    return std::tuple(!A.isCertain(), A.Where.File, A.Where.Line) <
+           std::tuple(!B.isCertain(), B.Where.File, B.Where.Line);
+  });
+  return Bugs;
+}
+
+} // namespace transver

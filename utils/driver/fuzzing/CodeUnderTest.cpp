@@ -1,0 +1,294 @@
+//===- CodeUnderTest.cpp - The code under test, and how to run it ---------===//
+// SPDX-License-Identifier: Apache-2.0
+
+#include "driver/fuzzing/CodeUnderTest.h"
+#include "driver/execution/Sandbox.h"
+#include "driver/project/SourceScan.h"
+#include "driver/support/CompileCache.h"
+#include "driver/support/CompileCommands.h"
+#include "driver/support/Limits.h"
+#include "driver/support/Target.h"
+#include "driver/support/Terminal.h"
+#include "harness/api/Names.h"
+#include "llvm/Support/Path.h"
+#include <cmath>
+#include <set>
+
+using namespace llvm;
+
+namespace transver {
+
+std::vector<size_t> Library::unitsFor(const std::string &Entry) const {
+  std::vector<size_t> Indices;
+  if (!Entry.empty())
+    Indices = EntryUnits.at(Entry);
+  for (size_t I = 0; I < Units.size(); ++I)
+    if (Units[I].Role == UnitRole::Library ||
+        Units[I].Role == UnitRole::Vendored)
+      Indices.push_back(I);
+  return Indices;
+}
+
+std::vector<size_t> Library::hostUnitsFor(const std::string &Entry) const {
+  return Host != Entry && EntryUnits.count(Host) ? EntryUnits.at(Host)
+                                                 : std::vector<size_t>();
+}
+
+std::vector<std::string>
+Library::buildArguments(const std::string &Client,
+                        const std::string &Entry) const {
+  std::vector<std::string> Words = AssertionFlags, Files;
+  for (const size_t I : unitsFor(Entry)) {
+    addPreprocessorFlags(selectFlags(Units[I].Source.ClangFlags, "-DNDEBUG*",
+                                     /*Matching=*/false),
+                         Words);
+    // The client of a header-only library includes its implementation.
+    if (sys::path::extension(Units[I].file()) != ".h")
+      Files.push_back(realPath(Units[I].file()));
+  }
+  // The first definition wins. A fuzz target may have a main(), and a header may
+  // have tentative definitions.
+  if (!Client.empty())
+    Files.insert(Entry.empty() ? Files.end() : Files.begin(), Client);
+  for (const size_t I : hostUnitsFor(Entry))
+    Files.push_back(realPath(Units[I].file()));
+  append_range(Words, Files);
+  append_range(Words, LinkFlags);
+  Words.push_back("-lm");
+  if (any_of(Files, isCXXFile))
+    Words.push_back("-lstdc++");
+  return Words;
+}
+
+namespace {
+
+/// Returns the few \p Units that best match the words of \p Names, weighted by
+/// inverse document frequency.
+std::vector<const ProjectUnit *>
+findRelatedUnits(ArrayRef<const ProjectUnit *> Units,
+                 ArrayRef<std::string> Names) {
+  constexpr size_t MaxWords = 40, MaxUnits = 8;
+  std::map<std::string, std::vector<const ProjectUnit *>> Mentioning;
+  for (const std::string &Word : api::wordsOf(join(Names, " ")))
+    if (Word.size() > 2 && Mentioning.size() < MaxWords)
+      Mentioning.try_emplace(Word);
+  if (Mentioning.empty())
+    return {};
+  for (const ProjectUnit *U : Units) {
+    const std::string Text = StringRef(readTrustedFile(U->file())).lower();
+    for (auto &[Word, Found] : Mentioning)
+      if (StringRef(Text).contains(Word))
+        Found.push_back(U);
+  }
+  std::map<const ProjectUnit *, double> Scores;
+  for (const auto &[Word, Found] : Mentioning)
+    for (const ProjectUnit *U : Found)
+      Scores[U] += std::log(double(Units.size()) / double(Found.size())) *
+                   (api::mentions(sys::path::stem(U->file()), Word) ? 2 : 1);
+  std::vector<const ProjectUnit *> Best;
+  append_range(Best, make_first_range(Scores));
+  llvm::sort(Best, [&](const ProjectUnit *A, const ProjectUnit *B) {
+    return std::tie(Scores[A], A) > std::tie(Scores[B], B);
+  });
+  Best.resize(std::min(Best.size(), MaxUnits));
+  return Best;
+}
+
+class LibraryLoader {
+public:
+  LibraryLoader(const CheckRequest &Request, const Project &P,
+                Clock::time_point Deadline)
+      : Request(Request), P(P), Deadline(Deadline) {}
+
+  std::optional<Library> run(bool IsForSandbox,
+                             ArrayRef<std::string> ChangedNames) {
+    static_cast<Project &>(L) = P;
+    describeLibrary();
+    if (isOver(Deadline))
+      return Library();
+    const bool CallsFunctions =
+        !L.namesFuzzTarget() && (P.HasPublicInterface || !IsForSandbox);
+    Expected<api::Harness> Plan = api::planHarness(
+        L.Interface, !CallsFunctions ? api::CalledFunctions::None
+                     : IsForSandbox && !isSandboxOff()
+                         ? api::CalledFunctions::All
+                         : api::CalledFunctions::Harmless);
+    if (!Plan) {
+      fail(toString(Plan.takeError()));
+      return std::nullopt;
+    }
+    L.Harness = std::move(*Plan);
+    L.Harness.FailsAllocations =
+        Request.MallocMayFail.value_or(L.Harness.FailsAllocations);
+    for (const StringRef Flag :
+         selectFlags(P.clientFlags(), "-D*BUILDING* -D*_EXPORTS"))
+      L.Harness.PrivateMacros.push_back(
+          Flag.drop_front(2).split('=').first.str());
+    readClients(ChangedNames);
+    if (IsForSandbox) {
+      addEntryPoints();
+      enableAssertions();
+    }
+    return std::move(L);
+  }
+
+private:
+  /// Returns nothing if \p U does not compile. Thread-safe.
+  std::optional<api::Interface> describe(const ProjectUnit &U) {
+    const Activity Shown(sys::path::filename(U.file()).str(), "clang");
+    const UnitIndex Result = indexUnit(U.Source, Deadline);
+    const auto JSON = expectedToOptional(json::parse(Result.Interface));
+    api::Interface Unit;
+    if (json::Path::Root Ignored; !JSON || !fromJSON(*JSON, Unit, Ignored))
+      return std::nullopt;
+    const std::lock_guard<std::mutex> Held(Lock);
+    if (U.isChecked())
+      Inputs.insert(Result.Inputs.begin(), Result.Inputs.end());
+    return Unit;
+  }
+
+  /// Returns the name of a program that takes its main() from a library, if any.
+  std::string programWithoutMain() const {
+    std::map<std::string, bool> HasMain;
+    for (const ProjectUnit &U : P.Units)
+      if (U.Role == UnitRole::Program)
+        HasMain[U.Target] |= mayDefine(readTrustedFile(U.file()), "main");
+    const auto Found =
+        find_if(HasMain, [](const auto &Each) { return !Each.second; });
+    return Found == HasMain.end() ? "" : Found->first;
+  }
+
+  void describeLibrary() {
+    std::vector<api::Interface> Descriptions(L.Units.size());
+    inParallel(L.Units.size(), Request.jobs(), [&](size_t I) {
+      ProjectUnit &U = L.Units[I];
+      if (U.Role != UnitRole::Library || !U.isChecked())
+        return;
+      std::optional<api::Interface> Unit = describe(U);
+      const auto Defines = [&](StringRef Name) {
+        return any_of(Unit->Functions,
+                      [&](const api::Function &F) { return F.Name == Name; });
+      };
+      if (!Unit || Defines("main") || Defines("tv_enter")) {
+        U.Target = Unit && Defines("main") ? programWithoutMain() : "";
+        U.Role = U.Target.empty() ? UnitRole::Ignored : UnitRole::Program;
+        return;
+      }
+      if (Defines(FuzzEntryPoint))
+        U = {U.Source, UnitRole::FuzzTarget, sys::path::stem(U.file()).str()};
+      Descriptions[I] = std::move(*Unit);
+    });
+    erase_if(L.Units,
+             [](const ProjectUnit &U) { return U.Role >= UnitRole::Test; });
+    L.Interface = api::link(std::move(Descriptions));
+    constexpr size_t MaxSmallLines = 15000;
+    size_t Lines = 0;
+    for (const size_t I : L.unitsFor())
+      Lines += StringRef(readTrustedFile(L.Units[I].file())).count('\n');
+    L.IsLarge = Lines > MaxSmallLines;
+    L.Interface.InstalledHeaders = P.InstalledHeaders;
+    // The array of such a struct is declared with a token length.
+    L.HasExactArrays = none_of(L.Interface.Records, [](const api::Record &R) {
+      return !R.IsSystem && !R.Members.empty() &&
+             R.Members.back().Ty.Length > 1 && R.Members.back().Ty.Length <= 32;
+    });
+  }
+
+  /// Parses the tests, examples and programs that name the most public functions,
+  /// or that seem to be about the change. All of them could take longer than the library itself.
+  void readClients(ArrayRef<std::string> ChangedNames) {
+    if (L.Harness.Steps.empty())
+      return;
+    std::vector<std::pair<const ProjectUnit *, std::set<const api::Step *>>>
+        Clients;
+    for (const ProjectUnit &U : P.Units) {
+      if ((U.Role != UnitRole::Test && U.Role != UnitRole::Program &&
+           U.Role != UnitRole::Example) ||
+          isOtherLanguage(U.file()))
+        continue;
+      auto &Named =
+          Clients.emplace_back(&U, std::set<const api::Step *>()).second;
+      const std::string Text = readTrustedFile(U.file());
+      for (const StringRef Part : split(Text, '('))
+        Named.insert(L.Harness.findStep(Part.rtrim().substr(
+            Part.rtrim().find_last_of(" \t\n!*=,);{") + 1)));
+      Named.erase(nullptr);
+    }
+    std::vector<const ProjectUnit *> Chosen;
+    DenseMap<const api::Step *, unsigned> Seen;
+    const auto Gain = [&](const auto &Client) {
+      unsigned Sum = 0;
+      for (const api::Step *S : Client.second)
+        Sum += 64 >> std::min(2 * Seen[S], 8u);
+      return Sum;
+    };
+    while (!Clients.empty() && Chosen.size() < 16 + L.Units.size() / 8) {
+      const auto Best = std::max_element(
+          Clients.begin(), Clients.end(),
+          [&](const auto &A, const auto &B) { return Gain(A) < Gain(B); });
+      if (!Gain(*Best))
+        break;
+      Chosen.push_back(Best->first);
+      for (const api::Step *S : std::exchange(Best->second, {}))
+        ++Seen[S];
+    }
+    std::vector<const ProjectUnit *> Others;
+    for (const auto &[Unit, Named] : Clients)
+      if (!Named.empty())
+        Others.push_back(Unit);
+    append_range(Chosen, findRelatedUnits(Others, ChangedNames));
+    std::vector<api::Interface> Descriptions(Chosen.size());
+    inParallel(Chosen.size(), Request.jobs(), [&](size_t I) {
+      Descriptions[I] = describe(*Chosen[I]).value_or(api::Interface());
+    });
+    for (const api::Interface &Client : Descriptions)
+      L.Usage.addClient(Client, L.Harness);
+  }
+
+  void addEntryPoints() {
+    std::map<std::pair<UnitRole, std::string>, std::vector<size_t>> ByTarget;
+    for (size_t I = 0; I < L.Units.size(); ++I)
+      ByTarget[{L.Units[I].Role, L.Units[I].Target}].push_back(I);
+    for (const auto &[Target, Indices] : ByTarget)
+      if (const UnitRole Role = Target.first; Role == UnitRole::Program ||
+                                              Role == UnitRole::Example ||
+                                              Role == UnitRole::FuzzTarget)
+        L.EntryUnits[L.Harness.addEntryPoint(Role == UnitRole::FuzzTarget
+                                                 ? api::EntryKind::FuzzTarget
+                                                 : api::EntryKind::Program,
+                                             Target.second)] = Indices;
+  }
+
+  void enableAssertions() {
+    std::set<std::string> Macros;
+    for (const std::string &File : Inputs)
+      if (sys::path::is_relative(relativeTo(P.Root, realPath(File))))
+        for (std::string &Macro : assertionSwitches(readTrustedFile(File)))
+          Macros.insert(std::move(Macro));
+    // The user's or the build's own choice prevails.
+    const std::vector<std::string> Flags = P.clientFlags();
+    for (const std::string &Macro : Macros)
+      if (selectFlags(Flags,
+                      "-U" + Macro + " -D" + Macro + " -D" + Macro + "=*")
+              .empty())
+        L.AssertionFlags.push_back("-D" + Macro);
+  }
+
+  const CheckRequest &Request;
+  const Project &P;
+  const Clock::time_point Deadline;
+  std::mutex Lock;
+  std::set<std::string> Inputs; ///< The sources and headers of the library.
+  Library L;
+};
+
+} // namespace
+
+std::optional<Library> loadLibrary(const CheckRequest &Request,
+                                   const Project &P, bool IsForSandbox,
+                                   Clock::time_point Deadline,
+                                   ArrayRef<std::string> ChangedNames) {
+  return LibraryLoader(Request, P, Deadline).run(IsForSandbox, ChangedNames);
+}
+
+} // namespace transver

@@ -1,0 +1,164 @@
+//===- Project.cpp - The LLVM modules of a project ------------------------===//
+// SPDX-License-Identifier: Apache-2.0
+
+#include "engines/loops/ir/Project.h"
+#include "llvm/ADT/PostOrderIterator.h"
+#include "llvm/Bitcode/BitcodeReader.h"
+#include "llvm/Config/llvm-config.h"
+#include "llvm/IR/CFG.h"
+#include "llvm/IR/DebugInfo.h"
+#include "llvm/IR/InstIterator.h"
+#include "llvm/IR/IntrinsicInst.h"
+#include "llvm/IR/Operator.h"
+
+using namespace llvm;
+
+namespace transver::loops {
+
+/// Returns true if \p A is a scalar that is only loaded and stored as a whole.
+static bool isVariable(const AllocaInst &A) {
+  const Type *Own = A.getAllocatedType();
+  return !A.isArrayAllocation() && (Own->isIntegerTy() || Own->isPointerTy()) &&
+         all_of(A.users(), [&](const User *U) {
+           if (const auto *Load = dyn_cast<LoadInst>(U))
+             return Load->getType() == Own && !Load->isVolatile();
+           const auto *Store = dyn_cast<StoreInst>(U);
+           return Store && Store->getValueOperand() != &A &&
+                  Store->getValueOperand()->getType() == Own;
+         });
+}
+
+Body::Body(const Function &F)
+    : Dominators(const_cast<Function &>(F)), Loops(Dominators) {
+  append_range(Order, ReversePostOrderTraversal<const Function *>(&F));
+  for (const BasicBlock *B : Order)
+    Places.insert({B, Places.size()});
+  for (const Instruction &I : instructions(F)) {
+    if (const auto *A = dyn_cast<AllocaInst>(&I); A && isVariable(*A))
+      Variables.insert(A);
+    const auto Declare = [&](const auto &D) {
+      Names[D.getVariableLocationOp(0)] = D.getVariable();
+    };
+#if LLVM_VERSION_MAJOR >= 19
+    for (const DbgVariableRecord &D : filterDbgVars(I.getDbgRecordRange()))
+      Declare(D);
+#endif
+    if (const auto *D = dyn_cast<DbgVariableIntrinsic>(&I))
+      Declare(*D);
+  }
+}
+
+Error Project::add(MemoryBufferRef Bitcode) {
+  Expected<std::unique_ptr<Module>> Unit = parseBitcodeFile(Bitcode, Context);
+  if (!Unit)
+    return Unit.takeError();
+  for (const GlobalValue &G : (*Unit)->global_values())
+    if (!G.hasLocalLinkage())
+      ByName[G.getName()].push_back(&G);
+  Units.push_back(std::move(*Unit));
+  // Index the struct types now, so that the forked processes share the result.
+  recordsOf(*Units.back());
+  return Error::success();
+}
+
+const GlobalValue &Project::resolve(const GlobalValue &G) const {
+  if (const auto *Alias = dyn_cast<GlobalAlias>(&G))
+    return *Alias->getAliaseeObject();
+  if (G.hasLocalLinkage() || (!G.isDeclaration() && !G.isWeakForLinker()))
+    return G;
+  const std::vector<const GlobalValue *> &All =
+      ByName.find(G.getName())->second;
+  const auto Rank = [&](const GlobalValue *Each) {
+    return Each->isDeclaration() ? 0 : Each->isWeakForLinker() ? 1 : 2;
+  };
+  const GlobalValue *Best =
+      *std::max_element(All.begin(), All.end(),
+                        [&](auto *A, auto *B) { return Rank(A) < Rank(B); });
+  // If the symbol has several strong definitions, the build must contain
+  // several programs. It is unknown which program this module belongs to, so
+  // treat the symbol as undefined.
+  if (count_if(All, [&](auto *Each) { return Rank(Each) == 2; }) > 1) {
+    const auto Declaration =
+        find_if(All, [&](auto *Each) { return !Rank(Each); });
+    return Declaration == All.end() ? G : **Declaration;
+  }
+  return isa<GlobalAlias>(Best) ? resolve(*Best) : *Best;
+}
+
+static bool isOnlyRead(const Value &Address) {
+  return all_of(Address.users(), [](const User *U) {
+    if (const auto *Load = dyn_cast<LoadInst>(U))
+      return !Load->isVolatile();
+    return (isa<GEPOperator>(U) || isa<BitCastOperator>(U)) && isOnlyRead(*U);
+  });
+}
+
+bool Project::isConstant(const GlobalVariable &V) const {
+  if (!V.hasDefinitiveInitializer() || V.isConstant())
+    return V.hasDefinitiveInitializer();
+  // Code that is not among the modules may write a variable with external linkage.
+  return V.hasLocalLinkage() && isOnlyRead(V);
+}
+
+const StringMap<CType> &Project::recordsOf(const Module &In) {
+  auto [Known, IsNew] = Records.try_emplace(&In);
+  if (IsNew) {
+    DebugInfoFinder Finder;
+    Finder.processModule(In);
+    for (CType Each : Finder.types())
+      if (isRecord(Each) && sizeOf(Each) && !Each->getName().empty())
+        Known->second.insert(
+            {(Each == plain(Each) ? "" : "typedef ") + Each->getName().str(),
+             Each});
+  }
+  return Known->second;
+}
+
+CType Project::typeOf(const StructType &T, const Module &In) {
+  // IR struct names have the form `struct.name` or `struct.name.12`.
+  const StringRef Name =
+      T.hasName() ? T.getName().split('.').second.split('.').first : "";
+  if (const CType Tagged = recordsOf(In).lookup(Name))
+    return Tagged;
+  const CType Other = recordsOf(In).lookup(("typedef " + Name).str());
+  return Other && plain(Other)->getName().empty() ? Other : nullptr;
+}
+
+const Function *Project::calledBy(const Instruction &I) const {
+  const auto *Call = dyn_cast<CallBase>(&I);
+  const Function *Named = Call ? calleeOf(*Call) : nullptr;
+  return Named ? dyn_cast<Function>(&resolve(*Named)) : nullptr;
+}
+
+bool Project::neverReturns(const Function &F) {
+  if (F.doesNotReturn() || F.isDeclaration())
+    return F.doesNotReturn();
+  if (auto [Known, IsNew] = Fatal.try_emplace(&F, false); !IsNew)
+    return Known->second;
+  const auto Ends = [&](const Instruction &I) {
+    const Function *Callee = calledBy(I);
+    return Callee && neverReturns(*Callee);
+  };
+  SetVector<const BasicBlock *> Reached;
+  Reached.insert(&F.getEntryBlock());
+  // Set once a path ends in a call that never returns. An infinite loop alone
+  // does not make the function noreturn.
+  bool IsEnded = false;
+  for (size_t I = 0; I < Reached.size(); ++I) {
+    const BasicBlock *B = Reached[I];
+    if (any_of(*B, Ends))
+      IsEnded = true;
+    else if (isa<ReturnInst>(B->getTerminator()))
+      return false;
+    else
+      Reached.insert(succ_begin(B), succ_end(B));
+  }
+  return Fatal[&F] = IsEnded;
+}
+
+const Function *calleeOf(const CallBase &Call) {
+  return dyn_cast<Function>(
+      Call.getCalledOperand()->stripPointerCastsAndAliases());
+}
+
+} // namespace transver::loops

@@ -1,0 +1,642 @@
+//===- CallModels.cpp - Models of system calls and of some functions ------===//
+// SPDX-License-Identifier: Apache-2.0
+
+#include "hangs/machine/CallModels.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+using namespace llvm;
+
+namespace transver::hangs {
+namespace {
+
+enum Model : uint8_t {
+  NoModel,
+  Ignored,
+  ReturnsNull,
+  Reports,
+  Exits,
+  Polls,
+  Synchronizes,
+  Locks,
+  Unlocks,
+  Intercepts,
+  Malloc,
+  Calloc,
+  Realloc,
+  Free,
+  UsableSize,
+  Memmove,
+  Memset,
+  Strlen,
+  Strcpy,
+  Sprintf,
+  Snprintf,
+  CheckedSnprintf,
+  Printf,
+  CheckedPrintf,
+  Fprintf,
+  CheckedFprintf,
+  Puts,
+  Fputs,
+  Fwrite,
+  Data, ///< Only its address is needed.
+};
+
+/// An exact name takes precedence over a prefix.
+constexpr std::pair<Model, const char *> ModeledNames[] = {
+    {Ignored,
+     "__sanitizer_cov_* __sanitizer_weak_hook* "
+     "__asan_load* __asan_store* __asan_set_shadow* __asan_stack_free* "
+     "__asan_alloca* __asan_handle_no_return __ubsan_handle_* "
+     "__tsan_read* __tsan_write* __tsan_unaligned_* __tsan_func_* "
+     "__cmplog_*"},
+    {ReturnsNull, "__asan_stack_malloc*"},
+    {Reports, "__asan_report_* __stack_chk_fail"},
+    {Exits, "exit _exit quick_exit abort raise __assert_fail pthread_exit"},
+    // A program that clears the end-of-file indicator expects a file to grow.
+    {Polls,
+     "clearerr clearerr_unlocked sched_getcpu fetestexcept mallinfo* "
+     "fegetexceptflag __fpending sem_* __tsan_atomic* __VERIFIER_nondet_* "
+     "transver_sleep transver_usleep transver_nanosleep transver_select "
+     "transver_pselect transver_poll"},
+    {Synchronizes, "pthread_mutex_* pthread_rwlock_* pthread_spin_* "
+                   "pthread_cond_* pthread_barrier_* pthread_testcancel "
+                   "pthread_tryjoin_np pthread_kill pthread_setcancel* mtx_* "
+                   "cnd_* aio_* gai_error flockfile ftrylockfile feof ferror"},
+    {Locks, "pthread_mutex_lock"},
+    {Unlocks, "pthread_mutex_unlock"},
+    {Intercepts, "__interceptor_* ___interceptor_*"},
+    {Malloc, "malloc _Znwm _Znam"},
+    {Calloc, "calloc"},
+    {Realloc, "realloc"},
+    {Free, "free _ZdlPv _ZdaPv _ZdlPvm _ZdaPvm"},
+    {UsableSize, "malloc_usable_size"},
+    {Memmove, "memcpy memmove __asan_memcpy __asan_memmove __tsan_memcpy "
+              "__tsan_memmove"},
+    {Memset, "memset __asan_memset __tsan_memset"},
+    {Strlen, "strlen"},
+    {Strcpy, "strcpy strncpy strcat strncat"},
+    {Sprintf, "sprintf vsprintf __sprintf_chk"},
+    {Snprintf, "snprintf vsnprintf"},
+    {CheckedSnprintf, "__snprintf_chk __vsnprintf_chk"},
+    {Printf, "printf vprintf"},
+    {CheckedPrintf, "__printf_chk __vprintf_chk"},
+    {Fprintf, "fprintf vfprintf"},
+    {CheckedFprintf, "__fprintf_chk __vfprintf_chk"},
+    {Puts, "puts"},
+    {Fputs, "fputs fputs_unlocked"},
+    {Fwrite, "fwrite fwrite_unlocked"},
+    // In a test, this is a choice of the woven automaton, and always false.
+    {NoModel, "__VERIFIER_nondet_bool"},
+    {Data, "stdout _IO_list_all _IO_file_jumps __asan_init "
+           "__afl_fuzz_ptr __sanitizer_get_allocated_size"}};
+
+/// Looks names up in ModeledNames. An executable may have 100,000 symbols.
+class ModelIndex {
+public:
+  ModelIndex() {
+    for (const auto &[Kind, Names] : ModeledNames)
+      for (StringRef Name : split(Names, " ")) {
+        std::vector<Entry> &Bucket = Buckets[hash(Name)];
+        const bool IsPrefix = Name.consume_back("*");
+        Bucket.insert(IsPrefix ? Bucket.end() : Bucket.begin(),
+                      {Name, IsPrefix, Kind});
+      }
+  }
+  Model lookup(StringRef Name) const {
+    if (Name.size() >= 4)
+      for (const Entry &E : Buckets[hash(Name)])
+        if (E.IsPrefix ? hasPrefix(Name, E.Name) : Name == E.Name)
+          return E.Kind;
+    return NoModel;
+  }
+
+private:
+  struct Entry {
+    StringRef Name;
+    bool IsPrefix;
+    Model Kind;
+  };
+  static unsigned hash(StringRef Name) {
+    return readInteger(Name.bytes_begin(), 4) % 251;
+  }
+  std::vector<Entry> Buckets[251];
+};
+
+/// The members of glibc's FILE, which are part of its ABI.
+struct StreamLayout {
+  explicit StreamLayout(unsigned Word)
+      : WriteBase(4 * Word), WritePointer(5 * Word), WriteEnd(6 * Word),
+        Chain(13 * Word), Descriptor(14 * Word), Position(Word == 8 ? 144 : 76),
+        Functions(Word == 8 ? 216 : 148) {}
+  const unsigned WriteBase, WritePointer, WriteEnd, Chain, Descriptor, Position,
+      Functions;
+  static constexpr unsigned HasError = 0x20, IsPutting = 0x800;
+};
+
+/// A reallocation of more bytes than this copies lazily, or summarizes.
+constexpr uint64_t MaxCopied = 4096;
+
+/// Returns true if \p Format has no conversion that writes through its argument.
+bool onlyReadsArguments(StringRef Format) {
+  while (Format.contains('%')) {
+    Format = Format.split('%').second.ltrim("0123456789$#-+ '.*hlqLjzt");
+    if (Format.consume_front("n"))
+      return false;
+    Format = Format.substr(1);
+  }
+  return true;
+}
+
+} // namespace
+
+void Library::findFunctions() {
+  const ModelIndex Index;
+  std::vector<std::pair<Symbol, Model>> Found;
+  M.P.forEachSymbol([&](StringRef Name, Symbol Sym, bool IsSystem) {
+    Name = Name.split('@').first;
+    if (IsSystem && !Interceptors.empty())
+      SystemSymbols.try_emplace(Name, Sym);
+    Model Kind = Index.lookup(Name);
+    if (Kind == Ignored &&
+        (Name.contains("_abort") || Name.contains("unreach")))
+      Kind = Reports;
+    if (!Kind && M.P.Request.IsTest && Name.consume_front("__wrap_") &&
+        !(Kind = Index.lookup(Name)))
+      Interceptors[Sym.Address] = Name;
+    if (Kind == Intercepts)
+      Interceptors[Sym.Address] = Name.split("interceptor_").second;
+    else if (Kind)
+      Found.emplace_back(Sym, Kind);
+    if (Kind == Data || Kind == UsableSize)
+      Symbols.try_emplace(Name, Sym);
+  });
+  if (resolve("__asan_init"))
+    M.Mem.Shadow = M.Word == 8 ? AddressRange{0x7fff8000, 0x10007fff8000}
+                               : AddressRange{0x20000000, 0x40000000};
+  // AFL++ does not change its input in shared memory during an execution.
+  if (const uint64_t Input = resolve("__afl_fuzz_ptr"); (HasAFL = Input))
+    if (const Mapping *Shared = M.P.mappingAt(M.peek(Input, M.Word).Bits))
+      M.Mem.Private = {Shared->Begin, Shared->End};
+  for (const auto &[Sym, Kind] : Found)
+    if (Kind != Data)
+      Models[Sym.IsResolver ? M.evaluate(Sym.Address, 0).value_or(0)
+                            : Sym.Address] = Kind;
+
+  // Another thread may be changing the list.
+  const StreamLayout Layout(M.Word);
+  Value Stream = M.peek(resolve("_IO_list_all"), M.Word);
+  for (unsigned Count = 0; Stream.Bits && !Stream.L && Count < 256; ++Count) {
+    if (descriptorOf(Stream))
+      OutputStreams.push_back(Stream.Bits);
+    Stream = M.peek(Stream.Bits + Layout.Chain, M.Word);
+  }
+}
+
+uint64_t Library::resolve(StringRef Name) {
+  return Symbols.lookup(Name).Address;
+}
+
+uint8_t Library::modelAt(uint64_t PC) {
+  const uint8_t Kind = Models.lookup(PC);
+  if (!Kind)
+    return Interceptors.count(PC) ? Intercepts : NoModel;
+  // The marker follows the prologue, and so precedes any jump or return.
+  LabeledBytes<Decoder::MaxLength> Code;
+  for (unsigned Count = 0; Count < 32 && !M.P.mappingAt(PC)->IsSystem;
+       ++Count) {
+    M.read(PC, sizeof Code.Values, Code.Values, Code.Labels);
+    const Instruction I = M.Decode.decode(Code.Values, PC);
+    if (I.K == Instruction::FunctionEntry)
+      return NoModel;
+    if (I.K == Instruction::Return || I.K == Instruction::Jump ||
+        !M.P.mappingAt(PC = I.end()))
+      break;
+  }
+  return Kind;
+}
+
+Value Library::argument(unsigned Index, uint16_t Size) {
+  Size = Size ? Size : M.Word;
+  const unsigned InRegisters = M.Word == 8 ? std::size(ArgumentRegisters) : 0;
+  return Index < InRegisters
+             ? M.get({ArgumentRegisters[Index], Size})
+             : M.peek(S.sp() + (Index - InRegisters + 1) * M.Word, Size);
+}
+
+Event Library::finish(Value Result, Event Effect) {
+  if (Effect != Event::None)
+    return Effect;
+  M.set(reg::AX, Result);
+  return M.returnToCaller();
+}
+
+std::optional<std::string> Library::readString(Value Address) {
+  std::string Text;
+  for (; !Address.L && --M.Budget > 0; ++Address.Bits) {
+    const Value Byte = M.peek(Address.Bits, 1);
+    if (Byte.L)
+      break;
+    if (!Byte.Bits)
+      return Text;
+    Text += char(Byte.Bits);
+  }
+  return std::nullopt;
+}
+
+//===-- Allocation --------------------------------------------------------===//
+
+const Block *Library::blockOf(Value Pointer) {
+  if (Pointer.L)
+    return nullptr;
+  if (const Block *B = M.Mem.blockAt(Pointer.Bits);
+      (B && B->contains(Pointer.Bits)) || M.Mem.isEmulated(Pointer.Bits))
+    return B && B->Begin == Pointer.Bits ? B : nullptr;
+  const uint64_t Sanitizer = resolve("__sanitizer_get_allocated_size");
+  const std::optional<uint64_t> Size = M.evaluate(
+      Sanitizer ? Sanitizer : resolve("malloc_usable_size"), Pointer.Bits);
+  return Size && *Size ? &M.Mem.addBlock(Pointer.Bits, *Size) : nullptr;
+}
+
+Event Library::allocate(Value Size, bool IsZeroed) {
+  ++Seen.Allocations;
+  if (Fails)
+    return finish({});
+  if (Size.L)
+    return finish({0, Buffer});
+  const Block *B = M.Mem.allocate(S, Size.Bits);
+  if (!B)
+    return Event::Unsupported;
+  if (M.IsAbstract && IsZeroed && Size.Bits > 16 * MaxCopied)
+    S.summarize(*B);
+  else if (IsZeroed)
+    return finish({B->Begin}, M.fill({B->Begin}, {}, Size));
+  return finish({B->Begin});
+}
+
+Event Library::reallocate(Value Pointer, Value Size) {
+  if ((!Pointer.L && !Pointer.Bits) || Fails)
+    return allocate(Size);
+  if (!Size.L && !Size.Bits)
+    return release(Pointer);
+  ++Seen.Allocations;
+  ++Seen.Reallocations;
+  const Block *Old = blockOf(Pointer);
+  if (!Old && !Pointer.L)
+    return Event::Unsupported;
+  if (!Old || Size.L || S.isSummarized(Old->Begin) ||
+      (M.IsAbstract && Size.Bits > MaxCopied)) {
+    if (Old)
+      S.summarize(*Old);
+    return finish({Pointer.Bits, Buffer});
+  }
+  const bool IsEmulated = M.Mem.isEmulated(Old->Begin);
+  if (IsEmulated && Size.Bits < Old->Size)
+    return finish(Pointer);
+  const uint64_t Kept = std::min(Old->Size, Size.Bits);
+  const bool IsLazy = !IsEmulated && Kept > MaxCopied;
+  const Block *New = IsLazy ? M.Mem.allocateCopy(*Old, Size.Bits)
+                            : M.Mem.allocate(S, Size.Bits);
+  if (!New)
+    return Event::Unsupported;
+  std::vector<AddressRange> Parts;
+  if (!IsLazy)
+    Parts.push_back({Old->Begin, Old->Begin + Kept});
+  else
+    for (const auto &Written : S.Pages)
+      Parts.push_back(
+          {std::max(Written.first * PageSize, Old->Begin),
+           std::min((Written.first + 1) * PageSize, Old->Begin + Kept)});
+  for (const auto [Begin, End] : Parts)
+    if (Begin < End)
+      if (const Event E =
+              M.copy({New->Begin + Begin - Old->Begin}, {Begin}, {End - Begin});
+          E != Event::None)
+        return E;
+  M.Mem.release(S, *Old);
+  return finish({New->Begin});
+}
+
+Event Library::release(Value Pointer) {
+  // A buffer may also grow by malloc(), memcpy() and free().
+  if (Pointer.Bits && (M.IsAbstract || M.Mem.isEmulated(Pointer.Bits)))
+    if (const Block *B = blockOf(Pointer))
+      M.Mem.release(S, *B);
+  return finish({});
+}
+
+//===-- Streams and files -------------------------------------------------===//
+
+std::optional<int> Library::descriptorOf(Value Stream) {
+  const StreamLayout Layout(M.Word);
+  const Value Flags = M.peek(Stream.Bits, 4),
+              Functions = M.peek(Stream.Bits + Layout.Functions, M.Word);
+  if (Stream.L || Flags.L || Functions.L ||
+      (Flags.Bits & (Layout.HasError | Layout.IsPutting)) != Layout.IsPutting ||
+      Functions.Bits != resolve("_IO_file_jumps"))
+    return std::nullopt;
+  return M.peek(Stream.Bits + Layout.Descriptor, 4).Bits;
+}
+
+/// Returns false if the output may fail, or the thread may read it back.
+bool Library::noteOutput(int Descriptor) {
+  const OpenFile &F = M.P.file(Descriptor);
+  ++Seen.Outputs;
+  Seen.WritesPipe |= F.K == OpenFile::Pipe;
+  if (F.K == OpenFile::Regular)
+    FilesWritten.insert(F.Inode);
+  return F.IsWritable && F.K != OpenFile::Other &&
+         !M.Mem.FilesRead.count(F.Inode);
+}
+
+void Library::discardOutput() {
+  const StreamLayout Layout(M.Word);
+  for (const uint64_t Stream : OutputStreams) {
+    const Value Base = M.peek(Stream + Layout.WriteBase, M.Word);
+    if (M.peek(Stream + Layout.WritePointer, M.Word).Bits == Base.Bits &&
+        !Fails)
+      continue;
+    if (const std::optional<int> Descriptor = descriptorOf({Stream});
+        Descriptor && noteOutput(*Descriptor)) {
+      // A full buffer makes the next output reach the kernel.
+      M.poke(Stream + Layout.WritePointer, M.Word,
+             Fails ? M.peek(Stream + Layout.WriteEnd, M.Word) : Base);
+      // Without this cache, ftell() asks the kernel, which is not modeled.
+      M.poke(Stream + Layout.Position, 8, {UINT64_MAX});
+    }
+  }
+}
+
+std::optional<Event> Library::putBytes(Value Stream, Value Result) {
+  const std::optional<int> Descriptor = descriptorOf(Stream);
+  if ((Result.L && !SkipsFormatting) || Fails || !Descriptor ||
+      !noteOutput(*Descriptor))
+    return std::nullopt;
+  Seen.SkippedFormats += Result.L != Known;
+  M.poke(Stream.Bits + StreamLayout(M.Word).Position, 8, {UINT64_MAX});
+  return finish(Result);
+}
+
+std::optional<Event> Library::print(Value Stream, Value Format) {
+  const std::optional<std::string> Text = readString(Format);
+  return Text && onlyReadsArguments(*Text)
+             ? putBytes(Stream, {Text->size(), Unknown})
+             : std::nullopt;
+}
+
+/// Emulates the real function. If an unknown argument stops that, the whole
+/// destination becomes unknown.
+std::optional<Event> Library::printToString(unsigned FormatIndex) {
+  const std::optional<std::string> Text =
+      M.IsAbstract && !IsFormatting ? readString(argument(FormatIndex))
+                                    : std::nullopt;
+  if (!Text || !onlyReadsArguments(*Text))
+    return std::nullopt;
+  const SaveAndRestore<bool> Nested(IsFormatting, true);
+  const State Before = M.save();
+  Event End = Event::None;
+  while (End == Event::None && S.sp() <= Before.sp())
+    End = M.step();
+  if (End < Event::UnknownBranch || End > Event::UnknownTarget)
+    return End;
+  M.restore(Before);
+  return finish({0, Unknown}, M.fill(argument(0), {0, Unknown}, argument(1)));
+}
+
+/// The real function also reads the bytes after a string, which may be unknown.
+std::optional<Event> Library::measureString() {
+  if (!M.IsAbstract || M.Others.HasThreads)
+    return std::nullopt;
+  const std::optional<std::string> Text = readString(argument(0));
+  return finish(Text ? Value{Text->size()} : Value{0, Unknown});
+}
+
+const OpenFile *Library::inputFile(Value Descriptor) {
+  const OpenFile &F = M.P.file(Descriptor.Bits);
+  if (Descriptor.L || !F.IsReadable || F.Index >= reg::MaxFiles)
+    return nullptr;
+  if (F.K == OpenFile::Null)
+    return Readers[0] = &F;
+  // Two descriptors may share one position.
+  if (F.Copy < 0 || FilesWritten.count(F.Inode) ||
+      Readers.try_emplace(F.Inode, &F).first->second != &F)
+    return nullptr;
+  M.Mem.FilesRead.insert(F.Inode);
+  return &F;
+}
+
+static Slice distanceOf(const OpenFile &F) {
+  return {uint16_t(reg::Positions + 8 * F.Index), 8};
+}
+
+Event Library::readFile(Value Descriptor, Value To, Value Size,
+                        const Value *Offset) {
+  const OpenFile *F = inputFile(Descriptor);
+  if (!F)
+    return Event::Waits;
+  const Value Distance = M.get(distanceOf(*F)),
+              From = Offset ? *Offset
+                            : Value{F->Position + Distance.Bits, Distance.L};
+  const uint64_t Left = F->Size - std::min(From.Bits, F->Size),
+                 Count = std::min(Size.Bits, Left);
+  if (From.L || (Left && (Size.L || To.L)) || int64_t(From.Bits) < 0)
+    return Event::Unsupported;
+  if ((M.Budget -= Count / 4) < 0)
+    return Event::OutOfBudget;
+  Page Data;
+  for (uint64_t Done = 0; Done < Count; Done += PageSize)
+    if (const ssize_t Part = std::min(PageSize, Count - Done);
+        pread(F->Copy, Data.Values, Part, From.Bits + Done) != Part ||
+        !M.write(To.Bits + Done, Part, Data.Values, Data.Labels))
+      return Event::Unsupported;
+  Seen.BytesRead += Count;
+  if (Offset && M.OnAccess && Count) // Shows that the input advances.
+    M.OnAccess(From.Bits | uint64_t(1) << 62, 1, false);
+  if (!Offset)
+    M.set(distanceOf(*F), {Distance.Bits + Count});
+  M.set(reg::AX, {Count});
+  return Event::None;
+}
+
+Event Library::seekFile(Value Descriptor, Value Offset, Value Whence) {
+  const OpenFile *F = inputFile(Descriptor);
+  if (!F || F->K != OpenFile::Regular)
+    return Event::Waits;
+  const Value Distance = M.get(distanceOf(*F));
+  if (Offset.L || Whence.L || Whence.Bits > SEEK_END ||
+      (Distance.L && Whence.Bits == SEEK_CUR))
+    return Event::Unsupported;
+  const uint64_t Origins[] = {0, F->Position + Distance.Bits, F->Size};
+  const int64_t To = Origins[Whence.Bits] + Offset.Bits;
+  if (To >= int64_t(1) << 40) // The limit depends on the file system.
+    return Event::Unsupported;
+  if (To >= 0)
+    M.set(distanceOf(*F), {To - F->Position});
+  M.set(reg::AX, {uint64_t(To < 0 ? -EINVAL : To)});
+  return Event::None;
+}
+
+Event Library::describeFile(Value Descriptor, Value To) {
+  const OpenFile *F = inputFile(Descriptor);
+  struct stat Status;
+  if (!F || To.L || fstat(F->Copy, &Status) ||
+      M.fill(To, {0, Unknown}, {sizeof Status}) != Event::None)
+    return Event::Waits;
+  // A program may wait for any other attribute to change.
+  M.poke(To.Bits + offsetof(struct stat, st_mode), 4, {Status.st_mode});
+  M.poke(To.Bits + offsetof(struct stat, st_size), 8, {F->Size});
+  M.set(reg::AX, {});
+  return Event::None;
+}
+
+Event Library::writeFile(Value Descriptor, Value Size) {
+  if (Descriptor.L || !noteOutput(Descriptor.Bits))
+    return Event::Waits;
+  M.set(reg::AX, Fails ? Value{uint64_t(-ENOSPC)} : Size);
+  return Event::None;
+}
+
+Event Library::systemCall() {
+  const auto Argument = [&](unsigned N, uint16_t Size = 0) {
+    constexpr uint16_t Wide[] = {reg::DI, reg::SI, reg::DX, reg::R10},
+                       Narrow[] = {reg::BX, reg::CX, reg::DX, reg::SI};
+    return M.get({M.Word == 8 ? Wide[N] : Narrow[N], Size ? Size : M.Word});
+  };
+  const Value Number = M.get(reg::AX), Fourth = Argument(3);
+  const auto Is = [&](uint64_t Wide, uint64_t Narrow = UINT64_MAX) {
+    return !Number.L && Number.Bits == (M.Word == 8 ? Wide : Narrow);
+  };
+  if (Is(SYS_exit_group, 252) || Is(SYS_exit, 1))
+    return Event::Ends;
+  if (IgnoresSystemCalls) {
+    Seen.Disrupts |= !Is(SYS_write, 4) && !Is(SYS_wait4, 114) &&
+                     !Is(SYS_rt_sigaction, 174) &&
+                     !Is(SYS_rt_sigprocmask, 175) && !Is(SYS_setitimer, 104) &&
+                     !Is(SYS_alarm, 27);
+    M.set(reg::AX, {0, Unknown});
+    return Event::None;
+  }
+  if (Is(SYS_read, 3) || Is(SYS_pread64))
+    return readFile(Argument(0, 4), Argument(1), Argument(2),
+                    Is(SYS_pread64) ? &Fourth : nullptr);
+  if (Is(SYS_lseek))
+    return seekFile(Argument(0, 4), Argument(1), Argument(2, 4));
+  if (Is(SYS_fstat) || (Is(SYS_newfstatat) && readString(Argument(1)) == ""))
+    return describeFile(Argument(0, 4), Argument(Is(SYS_fstat) ? 1 : 2));
+  if (Is(SYS_write, 4))
+    return writeFile(Argument(0, 4), Argument(2));
+  // For sigsetjmp(). The analysis of handlers does not depend on the mask.
+  if (Is(SYS_rt_sigprocmask, 175) && !Argument(2).L) {
+    M.poke(Argument(2).Bits, 8, {0, Unknown});
+    M.set(reg::AX, {});
+    return Event::None;
+  }
+  return Event::Waits;
+}
+
+/// Only a critical section that begins and ends within the emulation, and is not
+/// nested, is known to contain all reads of what other threads write.
+Event Library::changeLock(Value Mutex, bool Acquires) {
+  // An error-checking, robust or shared mutex may fail.
+  constexpr uint64_t TypeBits = 0xff, Recursive = 1;
+  const Value Held = M.get(reg::HeldMutex),
+              Type = M.peek(Mutex.Bits + 8 + M.Word, 4);
+  if (Mutex.L || Held.L || Held.Bits != (Acquires ? 0 : Mutex.Bits) || Type.L ||
+      (Type.Bits & TypeBits) > Recursive)
+    return Event::Waits;
+  M.set(reg::HeldMutex, Acquires ? Mutex : Value());
+  return finish({});
+}
+
+std::optional<Event> Library::applyModel(uint8_t Kind) {
+  const Value First = argument(0), Second = argument(1);
+  switch (Model(Kind)) {
+  case Ignored:
+    return M.returnToCaller();
+  case ReturnsNull:
+    return finish({});
+  case Reports:
+    return Event::Undefined;
+  case Exits:
+    return Event::Ends;
+  case Polls:
+    return Event::Waits;
+  case Synchronizes:
+    if (M.Others.HasThreads)
+      return Event::Waits;
+    break;
+  case Locks:
+  case Unlocks:
+    if (M.Others.HasThreads)
+      return changeLock(First, /*Acquires=*/Kind == Locks);
+    break;
+  case Malloc:
+    return allocate(First);
+  case Calloc:
+    return allocate({SaturatingMultiply(First.Bits, Second.Bits),
+                     First.L || Second.L ? Unknown : Known},
+                    /*IsZeroed=*/true);
+  case Realloc:
+    return reallocate(First, Second);
+  case Free:
+    return release(First);
+  case UsableSize:
+    if (First.L || M.Mem.isEmulated(First.Bits))
+      return finish(blockOf(First) ? Value{blockOf(First)->Size - 1}
+                                   : Value{0, Unknown});
+    return std::nullopt;
+  case Memmove:
+    return finish(First, M.copy(First, Second, argument(2)));
+  case Memset:
+    return finish(First, M.fill(First, argument(1, 1), argument(2)));
+  case Strcpy:
+  case Sprintf:
+    if (First.L == Buffer || (!First.L && S.isSummarized(First.Bits)))
+      return finish(Kind == Strcpy ? First : Value{0, Unknown});
+    break;
+  case Strlen:
+    return measureString();
+  case Snprintf:
+  case CheckedSnprintf:
+    return printToString(Kind == Snprintf ? 2 : 4);
+  case Printf:
+  case CheckedPrintf:
+    return print(M.peek(resolve("stdout"), M.Word),
+                 Kind == Printf ? First : Second);
+  case Fprintf:
+  case CheckedFprintf:
+    return print(First, argument(Kind == Fprintf ? 1 : 2));
+  case Puts:
+    return putBytes(M.peek(resolve("stdout"), M.Word), {1, Unknown});
+  case Fputs:
+    return putBytes(Second, {1});
+  case Fwrite:
+    return putBytes(argument(3), Second.L      ? Value{0, Unknown}
+                                 : Second.Bits ? argument(2)
+                                               : Value());
+  case NoModel:
+  case Intercepts:
+  case Data:
+    break;
+  }
+  return std::nullopt;
+}
+
+std::optional<Event> Library::call(uint8_t Kind) {
+  if (const std::optional<Event> Result = applyModel(Kind))
+    return Result;
+  // A sanitizer's interceptor is replaced by the function that it wraps.
+  const auto Real = SystemSymbols.find(Interceptors.lookup(S.PC));
+  if (Real == SystemSymbols.end() || Real->first() == "malloc_usable_size")
+    return std::nullopt;
+  if (Symbol &Sym = Real->second; std::exchange(Sym.IsResolver, false))
+    Sym.Address = M.evaluate(Sym.Address, 0).value_or(0);
+  S.PC = Real->second.Address;
+  return Event::None;
+}
+
+} // namespace transver::hangs
