@@ -3,7 +3,7 @@
 #
 #   cmake -G Ninja -B build [-DTRANSVER_LLVM=14..22 | -DTRANSVER_LLVM_PREFIX=... | -DClang_DIR=...] && ninja -C build [check]
 
-cmake_minimum_required(VERSION 3.20)
+cmake_minimum_required(VERSION 4.4)
 set(TRANSVER_LLVM 19 CACHE STRING "Major version of the LLVM to build against")
 set(TRANSVER_LLVM_PREFIX "" CACHE PATH "Prefix of LLVM and the other dependencies, such as a conda environment")
 if(NOT CMAKE_CURRENT_SOURCE_DIR STREQUAL CMAKE_SOURCE_DIR)
@@ -52,6 +52,7 @@ if(NOT CMAKE_INSTALL_DOCDIR)
   set(CMAKE_INSTALL_DOCDIR share/doc/transver)
 endif()
 include(GNUInstallDirs)
+# The Clang that loads the plugin also compiles it, and Clang 14 cannot compile its own headers as C++23.
 set(CMAKE_CXX_STANDARD 17)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)

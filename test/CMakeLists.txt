@@ -1,6 +1,6 @@
 # `ninja check` runs all tests in this directory with lit.
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
+find_package(Python3 3.15 REQUIRED COMPONENTS Interpreter)
 # Search Debian's locations for lit, as well as PATH.
 find_program(TRANSVER_LIT NAMES lit.py lit llvm-lit
   PATHS ${LLVM_TOOLS_BINARY_DIR} ${LLVM_TOOLS_BINARY_DIR}/../build/utils/lit NO_CACHE)

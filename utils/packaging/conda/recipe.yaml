@@ -31,7 +31,7 @@ build:
 
 requirements:
   build:
-    - cmake >=3.20
+    - cmake >=4.4
     - lld
     - ninja
     - python
