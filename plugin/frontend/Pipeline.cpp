@@ -143,7 +143,7 @@ public:
     // macros.
     const PrintingPolicy Theirs = Context.getPrintingPolicy();
     PrintingPolicy Ours = Theirs;
-    Ours.Bool = Context.getLangOpts().Bool;
+    Ours.Bool = false;
     Context.setPrintingPolicy(Ours);
     bool Continues = runPhase(*J, Phase::Parsed);
     if (Continues)

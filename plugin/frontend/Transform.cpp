@@ -27,6 +27,13 @@ bool Job::addPrologue() {
       (Opts.Emit == EmitKind::Object && CI.getCodeGenOpts().CoverageMapping))
     New.Offsets.emplace();
   avoid(Opts.Avoids);
+  // A sketch is not C, and is made from an earlier output.
+  if (Opts.Prof != Profile::Native &&
+      (Opts.LoopAbstraction == LoopAbstractionKind::None ||
+       Opts.LoopAbstraction == LoopAbstractionKind::Induction ||
+       Opts.LoopAbstraction == LoopAbstractionKind::Plain) &&
+      usesC23(*Context, *Tokens, Opts.IsReadable))
+    avoid(AvoidC23);
   Print.Prologue = undefinitions(*Tokens);
   llvm::append_range(Print.Prologue, Opts.Undefinitions);
   if (Opts.Prof != Profile::Native)

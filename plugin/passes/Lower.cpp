@@ -27,6 +27,7 @@ struct Step {
   unsigned For; ///< 0 if the pass always runs.
 };
 constexpr Step Steps[] = {
+    {respellC23, AvoidC23},
     {replaceInnerLiterals, AvoidLiterals},
     {copyParameters, AvoidParameters},
     {foldOffsetofIdioms, AvoidOffsets},

@@ -87,6 +87,8 @@ std::unique_ptr<CExpr> ElementText::convert(const Expr *E) {
     Number->getValue().toString(Digits, 10, /*Signed=*/false);
     return leaf(CExpr::Kind::Number, Digits.str().str());
   }
+  if (const auto *Truth = dyn_cast<CXXBoolLiteralExpr>(E))
+    return leaf(CExpr::Kind::Number, Truth->getValue() ? "1" : "0");
   if (const auto *U = dyn_cast<UnaryOperator>(E)) {
     if (U->getOpcode() == UO_Extension)
       return convert(U->getSubExpr());

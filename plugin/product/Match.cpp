@@ -27,6 +27,12 @@ const Expr *stripForMatching(const Expr *E) {
     if (const auto *U = dyn_cast<UnaryOperator>(Next))
       if (U->getOpcode() == UO_Extension)
         Next = U->getSubExpr();
+    // An earlier stage spells C23's `true` as `(_Bool)1`.
+    if (const auto *C = dyn_cast<CStyleCastExpr>(Next))
+      if (const auto *Truth =
+              dyn_cast<IntegerLiteral>(C->getSubExprAsWritten());
+          Truth && C->getType()->isBooleanType() && Truth->getValue().ule(1))
+        Next = Truth;
     if (Next == E)
       return E;
     E = Next;
@@ -111,8 +117,8 @@ public:
       if (isa<CharacterLiteral, FloatingLiteral>(stripForMatching(E)) &&
           spelling(stripForMatching(E)->getExprLoc()) == P.Text)
         return true;
-      if (!isa<IntegerLiteral>(stripForMatching(E)) &&
-          !isa<CharacterLiteral>(stripForMatching(E)))
+      if (!isa<IntegerLiteral, CharacterLiteral, CXXBoolLiteralExpr>(
+              stripForMatching(E)))
         return false;
       StringRef Digits = StringRef(P.Text).rtrim("uUlL");
       return !Digits.getAsInteger(0, Wanted) &&

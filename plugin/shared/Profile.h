@@ -64,7 +64,8 @@ enum Avoided : unsigned {
   AvoidMissingArguments = 32768,
   AvoidParameters = 65536, ///< parameters whose address is taken
   /// With AvoidThreads: assumptions that a thread is not blocked.
-  AvoidBlocking = 131072
+  AvoidBlocking = 131072,
+  AvoidC23 = 1 << 18 ///< Set for each unit that needs it.
 };
 
 /// The variable that points to the representative values of the next input

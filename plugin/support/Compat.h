@@ -56,6 +56,14 @@ using Redirection = llvm::Optional<llvm::StringRef>;
 /// struct (see support/ast/Temporaries.h).
 constexpr bool MakesTemporaries = CLANG_VERSION_MAJOR >= 21;
 
+inline bool isC23(const clang::LangOptions &Language) {
+#if CLANG_VERSION_MAJOR >= 18
+  return Language.C23;
+#else
+  return Language.C2x;
+#endif
+}
+
 /// If \p Tok introduces a construct that cannot be printed back as C source
 /// (`#embed`, `_Defer`), returns the name of that construct for a diagnostic.
 /// Returns null for all other tokens.

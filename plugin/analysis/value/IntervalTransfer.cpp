@@ -375,6 +375,8 @@ AbstractValue IntervalTransfer::valueOf(const Expr *E,
                       (Wide)I->getValue().getZExtValue()},
                      T, Context);
   }
+  if (const auto *Truth = dyn_cast<CXXBoolLiteralExpr>(E))
+    return {Truth->getValue(), Truth->getValue()};
   if (const auto *C = dyn_cast<CharacterLiteral>(E)) {
     const Wide Value = static_cast<int32_t>(C->getValue());
     return fitToType({Value, Value}, T, Context);

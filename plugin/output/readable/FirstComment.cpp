@@ -90,6 +90,8 @@ private:
       Flags += " --big-endian";
     if (!Language.C99)
       Flags += " --c89";
+    if (compat::isC23(Language) && Opts.IsReadable)
+      Flags += " --c23";
     if (!Language.GNUMode && Opts.IsReadable)
       Flags += " -D__STRICT_ANSI__";
     return Flags;

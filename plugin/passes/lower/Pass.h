@@ -125,6 +125,10 @@ bool hasNeedlessBackwardJumps(clang::ASTContext &Context);
 void annotateInputDomains(LoweredUnit &Unit);
 /// Removes language extensions that do not affect behavior (Extensions.cpp).
 void dropExtensions(LoweredUnit &Unit);
+/// Spells the constructs of C23 as GNU C11 does (C23.cpp).
+void respellC23(LoweredUnit &Unit);
+bool usesC23(clang::ASTContext &Context, const TokenBuffer &Tokens,
+             bool IsReadable);
 /// Makes implicit conversions in initializers explicit (Initializers.cpp).
 void writeConversions(LoweredUnit &Unit);
 /// Adds pragmas and assertions that pin down struct layouts (Layouts.cpp).

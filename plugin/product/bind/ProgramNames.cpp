@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "product/bind/ProgramNames.h"
+#include "support/Compat.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -125,6 +126,12 @@ void ProgramNames::addUnit(const Preprocessor &PP, const ASTContext &Context) {
         addDefinition(Macros, Name, describeMacro(*Define->getInfo(), PP));
     }
   }
+  // An automaton means the same whether these are macros or keywords.
+  if (compat::isC23(Context.getLangOpts()))
+    for (const auto &[Keyword, Text] :
+         {std::pair("true", " 1"), std::pair("false", " 0"),
+          std::pair("bool", " _Bool"), std::pair("nullptr", " ((void *)0)")})
+      Macros.try_emplace(Keyword, Definition{Text});
 }
 
 void ProgramNames::addFallbacks(const ProgramNames &Headers) {
