@@ -99,8 +99,10 @@ public:
                            : Flag);
     if (!dropRejectedFlags() || !matchDataModel())
       return {{}, Problem};
+    ClangMacros = macrosOf({Clang}, Result);
     addHeaders();
     addIntegerTypes();
+    addStandard();
     if (Key && Result == Given)
       writeCache(*Key, "");
     return {Result};
@@ -330,8 +332,8 @@ private:
     return Dirs;
   }
 
+  /// Expects Clang's configuration in Log.
   void addHeaders() {
-    ClangMacros = macrosOf({Clang}, Result);
     const FlagList Dirs = libraryHeaders(Configuration);
     if (Dirs == libraryHeaders(Log))
       return;
@@ -372,6 +374,27 @@ private:
       Result.push_back(("-D" + Macro + "=" + Type).str());
       Result.push_back(("-D" + Max + "=" + macro(Max)).str());
     }
+  }
+
+  /// Adopts the compiler's version of C. GCC 15 defaults to C23, and Clang to C17.
+  void addStandard() {
+    const StringRef Version = macro("__STDC_VERSION__");
+    const auto Agrees = [&] {
+      return Version == valueInLog(ClangMacros, "#define __STDC_VERSION__ ");
+    };
+    if (!Agrees() && selectFlags(Given, "-std=* --std* -ansi").empty()) {
+      Result.push_back(Version > "201710L"   ? "-std=gnu2x"
+                       : Version > "201112L" ? "-std=gnu17"
+                       : Version > "199901L" ? "-std=gnu11"
+                       : Version.empty()     ? "-std=gnu89"
+                                             : "-std=gnu99");
+      ClangMacros = macrosOf({Clang}, Result);
+    }
+    // Compilers from before a standard was published give it a provisional number.
+    if (!Agrees() && !Version.empty())
+      Result.insert(Result.end(),
+                    {"-Wno-builtin-macro-redefined", "-Wno-macro-redefined",
+                     ("-D__STDC_VERSION__=" + Version).str()});
   }
 
   const std::string Clang;
