@@ -84,11 +84,9 @@ bool hasUnsatisfiablePreconditions(const ProgramOptions &Source,
 void rejectVacuousProof(const ProgramOptions &Source,
                         const InstrumentedProgram &P,
                         const TemporaryDirectory &Dir, Verdict &V) {
-  // Skip the vacuity check with --entry, because check/Preconditions.cpp
-  // makes its own. Also skip it for a residual program, which may legitimately
-  // have no executions.
+  // A residual program may legitimately have no executions.
   if (!V.provesAnything() || V.S == IsFalse || !P.T.Facts.HasAssumptions ||
-      Source.HasEntry || any_of(P.PluginArgs, excludesExecutions))
+      any_of(P.PluginArgs, excludesExecutions))
     return;
   // The test is often inconclusive, but the time limit must not prevent it.
   const bool HasTime = secondsLeft() > 1,

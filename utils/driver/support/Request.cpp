@@ -44,14 +44,21 @@ bool checkInputFiles(const Compilation &Source) {
   return true;
 }
 
-bool checkNoStreams(const Compilation &Source) {
-  for (const std::string &File : Source.Files)
-    if (bool IsStream = false;
-        File == "-" || (!sys::fs::is_other(File, IsStream) && IsStream))
-      return reportFailure("cannot read the program from " +
-                           (File == "-" ? "standard input" : "'" + File + "'") +
-                           ": this command reads it more than once");
-  return true;
+bool checkNoStreams(const CheckRequest &Request) {
+  const auto IsFile = [](const std::string &File, StringRef What) {
+    bool IsStream = File == "-";
+    if (!IsStream && (sys::fs::is_other(File, IsStream) || !IsStream))
+      return true;
+    return reportFailure("cannot read " + What + " from " +
+                         (File == "-" ? "standard input" : "'" + File + "'") +
+                         ": this command reads it more than once");
+  };
+  return all_of(
+             Request.Files,
+             [&](const std::string &F) { return IsFile(F, "the program"); }) &&
+         all_of(Request.Properties, [&](const Specification::Property &P) {
+           return IsFile(P.Name, "the property");
+         });
 }
 
 StringRef Specification::pluginArg(StringRef Name) const {

@@ -33,10 +33,6 @@ bool hasOneInput(const Compilation &Source, llvm::StringRef Command);
 /// reports the first that Clang would silently pass to the linker.
 bool checkInputFiles(const Compilation &Source);
 
-/// For the commands that read the program more than once. Reports an error and returns
-/// false if an input is a stream, which would be empty the second time.
-bool checkNoStreams(const Compilation &Source);
-
 /// Everything besides the program that determines the right verdict.
 struct Specification {
   struct Property {
@@ -154,6 +150,10 @@ struct CheckRequest : Compilation, Specification, Strategy {
   /// Returns the existing paths that the specification or the hints name.
   std::vector<std::string> namedFiles() const;
 };
+
+/// For the commands that read the program more than once. Reports an error and returns
+/// false if an input is a stream, which would be empty the second time.
+bool checkNoStreams(const CheckRequest &Request);
 
 } // namespace transver
 
