@@ -75,6 +75,26 @@ public:
     return true;
   }
 
+  bool VisitFunctionDecl(FunctionDecl *F) override {
+    if (F->doesThisDeclarationHaveABody())
+      LastParameter = F->param_empty() ? "" : F->parameters().back()->getName();
+    return true;
+  }
+
+  /// CBMC finds the variadic arguments by the parameter, which C23 leaves out.
+  bool VisitCallExpr(CallExpr *Call) override {
+    const FunctionDecl *F = Call->getDirectCallee();
+    if (!F || !F->getBuiltinID() || LastParameter.empty() ||
+        !Call->getNumArgs() || !compat::endsWith(F->getName(), "_va_start"))
+      return true;
+    const TokenRange Whole = Tokens.rangeOf(Call->getSourceRange()),
+                     List = Tokens.rangeOf(Call->getArg(0)->getSourceRange());
+    if (!Whole.empty() && !List.empty())
+      Edits.replace(Whole, c::quote("__builtin_va_start($0, $1)",
+                                    c::tokens(List), LastParameter));
+    return true;
+  }
+
   bool VisitUnaryOperator(UnaryOperator *E) override {
     if (E->getOpcode() == UO_AddrOf)
       Addressed = E->getSubExpr()->IgnoreParens();
@@ -153,6 +173,7 @@ private:
   ASTContext &Context;
   const TokenBuffer &Tokens;
   EditSet &Edits;
+  StringRef LastParameter;
   const Expr *Addressed = nullptr; ///< The operand of the latest `&`.
   /// The `constexpr` tokens that also give internal linkage.
   llvm::DenseSet<TokenIndex> Internal;
