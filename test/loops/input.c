@@ -35,3 +35,8 @@ int deflate(void *stream, int flush), open(const char *name, int flags, ...);
 void feeds_again(struct stream *z, unsigned n) { while (inflate(z, 0) == 0) z->next_in = line, z->avail_in = n; } // unknown
 void repeats_marker(void *z) { while (deflate(z, /*Z_SYNC_FLUSH*/ 2) == 0) {} } // unknown
 void same_descriptor(void) { while (read(0, line, 1) > 0) close(0), open("file", 0); } // unknown
+void stale_at_end(FILE *f) { while (getc(f) == EOF && errno == EINTR) {} } // unknown
+struct source { long (*read)(struct source *, void *, unsigned long); };
+void named_like_input(struct source *s) { while (s->read(s, line, 1) > 0) {} } // unknown
+void *getgrent(void), endgrent(void);
+void starts_again(void) { while (getgrent()) endgrent(); } // unknown

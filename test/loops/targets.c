@@ -19,3 +19,5 @@ struct node { struct node *next; };
 static void poison(void *block) { *(char *)block = 1; }
 void (*free_hook)(void *) = poison;
 void frees(struct node *p) { for (struct node *n; p; p = n) n = p->next, free_hook(p); } // proved-if: acyclic
+__attribute__((weak)) int retries(void) { return 0; }
+void replaceable(void) { while (retries()) {} } // unknown

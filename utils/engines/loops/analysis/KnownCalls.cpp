@@ -27,7 +27,9 @@ static StringMap<LibraryModel> makeModels() {
        {M::Anything, 0, InputUse::Opens}},
       {"fseek fseeko fseeko64 fsetpos lseek lseek64 rewind ungetc ungetwc "
        "gzungetc fsetpos64 rewinddir seekdir freopen freopen64 dup2 dup3 "
-       "gzseek gzrewind setpwent setgrent setservent setprotoent setmntent",
+       "gzseek gzrewind setpwent setgrent setservent setprotoent setmntent "
+       "endpwent endgrent endservent endprotoent getservbyname getservbyport "
+       "getprotobyname getprotobynumber fts_set",
        {M::Anything, 0, InputUse::Rewinds}},
       {"inflate deflate lzma_code", {M::Status}},
       {"getrandom", {M::Written, 1}},
@@ -101,11 +103,6 @@ LibraryModel modelOf(const CallBase &Call, const Program &P) {
   Model.IsAllocatorHook = Name.contains("free") || Name.contains("alloc");
   if (Name.contains("seek") || Name.contains("rewind") || Name.contains("open"))
     Model.Input = InputUse::Rewinds;
-  else if (Name.take_front(4) == "read" && Call.arg_size() == 3 &&
-           Call.getArgOperand(1)->getType()->isPointerTy() &&
-           Call.getArgOperand(2)->getType()->isIntegerTy() &&
-           Call.getType()->getScalarSizeInBits() >= 32)
-    Model.Input = InputUse::Consumes;
   return Model;
 }
 

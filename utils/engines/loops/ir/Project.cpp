@@ -55,6 +55,9 @@ Error Project::add(MemoryBufferRef Bitcode) {
   for (const GlobalValue &G : (*Unit)->global_values())
     if (!G.hasLocalLinkage())
       ByName[G.getName()].push_back(&G);
+  for (const Function &F : **Unit)
+    if (F.hasWeakAnyLinkage())
+      Replacements.getOrInsertFunction(F.getName(), F.getFunctionType());
   Units.push_back(std::move(*Unit));
   // Index the struct types now, so that the forked processes share the result.
   recordsOf(*Units.back());
@@ -82,6 +85,10 @@ const GlobalValue &Project::resolve(const GlobalValue &G) const {
         find_if(All, [&](auto *Each) { return !Rank(Each); });
     return Declaration == All.end() ? G : **Declaration;
   }
+  // The program that uses a library may replace its weak functions.
+  if (const Function *Unknown = Replacements.getFunction(G.getName());
+      Unknown && Rank(Best) == 1 && !ByName.count("main"))
+    return *Unknown;
   return isa<GlobalAlias>(Best) ? resolve(*Best) : *Best;
 }
 

@@ -61,6 +61,8 @@ private:
 
   llvm::LLVMContext Context;
   std::vector<std::unique_ptr<llvm::Module>> Units;
+  /// A declaration for each weak function.
+  llvm::Module Replacements{"replacements", Context};
   llvm::StringMap<std::vector<const llvm::GlobalValue *>> ByName;
   llvm::DenseMap<const llvm::Function *, bool> Fatal;
   std::map<const llvm::Module *, llvm::StringMap<CType>> Records;
