@@ -9,7 +9,7 @@ static void inner(void) {
   puts(b);
 }
 int main(void) {
-  char a[5 << 20];
+  char a[4 << 20];
   a[0] = 0;
   inner();
 }

@@ -27,6 +27,10 @@
 #include <stdarg.h>
 #include <stddef.h>
 
+/* CBMC needs the parameter, which the macro of C23 drops. */
+#undef va_start
+#define va_start(list, last) __builtin_va_start(list, last)
+
 /* With --malloc may-fail, allocations in models fail nondeterministically like the program's. */
 #ifdef __MODEL_MAY_FAIL
 #include <malloc.h>
@@ -226,10 +230,12 @@ void __model_invalid_argument(void), __model_overlap(void);
 
 /* Allocates SIZE bytes that the program may free but that do not count as leaked. */
 void *__model_block(size_t size);
+/* PATH_MAX limits the paths that a system call takes, but not the depth of a directory. */
+#define MAX_PATH_LENGTH (1L << 30)
 /* Returns null or an arbitrary nonempty path in a heap block that has exactly its size. */
 #define NEW_PATH()                                                                   \
   ({                                                                                 \
-    const size_t __model_length = (size_t)__model_within(1, 4095);                   \
+    const size_t __model_length = (size_t)__model_within(1, MAX_PATH_LENGTH);        \
     char *const __model_path = malloc(__model_length + 1);                           \
     if (__model_path)                                                                \
       __model_bytes(__model_path, __model_length), __model_path[__model_length] = 0; \

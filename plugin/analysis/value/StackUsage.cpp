@@ -83,7 +83,8 @@ private:
     if (F && has(*F, Trait::OnStack) && Call.getNumArgs())
       addDynamic(HasLoop ? Unknown : upperBound(Call.getArg(0)),
                  Call.getExprLoc());
-    else if (F && has(*F, Trait::SetsStackSize))
+    else if (F &&
+             (has(*F, Trait::SetsStackSize) || has(*F, Trait::RecursesOnInput)))
       Size.Unbounded = Call.getExprLoc();
   }
 

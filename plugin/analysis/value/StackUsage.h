@@ -8,8 +8,9 @@
 //
 // The upper bound is an estimate, not a theorem; test/analysis/stack-usage.test
 // compares it with Clang's -fstack-usage. Recursion, unbounded variable-length
-// arrays, alloca() in a function with a loop, and threads with a chosen stack
-// size have no bound. The frames of the C library are not counted.
+// arrays, alloca() in a function with a loop, threads with a chosen stack size,
+// and library functions that recurse on their input have no bound. The other
+// frames of the C library are not counted.
 //
 //===----------------------------------------------------------------------===//
 
@@ -38,8 +39,11 @@ FrameSize estimateFrame(const clang::FunctionDecl &F, const KnownValues *Known);
 std::optional<uint64_t> estimateStack(UnitCFAs &Unit, const KnownValues *Known);
 
 /// Returns the part of a stack of \p Limit bytes that the program's own frames
-/// may use. The rest is left for the arguments of main and for the C library.
-inline uint64_t usableStack(uint64_t Limit) { return Limit - Limit / 16; }
+/// may use. Linux gives up to a quarter to the arguments and the environment, and a
+/// sixteenth is left for the C library.
+inline uint64_t usableStack(uint64_t Limit) {
+  return Limit - Limit / 4 - Limit / 16;
+}
 
 } // namespace transver
 

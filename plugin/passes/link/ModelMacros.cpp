@@ -240,6 +240,30 @@ void describeSystemCalls(const ASTContext &Context,
     Macros.push_back("__MODEL_IOCTL_GETS_VARIABLES");
 }
 
+/// Whether each buffer that the program gives to a stream lasts until its exit.
+bool lendsOnlyStaticBuffers(ASTContext &Context) {
+  const auto IsStatic = [&](const Expr &Buffer) {
+    const VarDecl *V = namedVariable(Buffer.IgnoreParenImpCasts());
+    return V ? V->getType()->isArrayType() && V->hasGlobalStorage() &&
+                   !V->getTLSKind()
+             : Buffer.isNullPointerConstant(
+                   Context, Expr::NPC_ValueDependentIsNotNull) !=
+                   Expr::NPCK_NotNull;
+  };
+  return llvm::all_of(
+      std::initializer_list<StringRef>{"setvbuf", "setbuf", "setbuffer"},
+      [&](StringRef Name) {
+        return !isReferencedIn(Context, Name) ||
+               isOnlyCalledWith(Context, Name, IsStatic);
+      });
+}
+
+bool isNameOfZone(const Stmt *S) {
+  const auto *M = dyn_cast<MemberExpr>(S);
+  return M && M->getMemberDecl()->getIdentifier() &&
+         compat::endsWith(M->getMemberDecl()->getName(), "tm_zone");
+}
+
 /// Whether the program may read `optind` while getopt() permutes the arguments.
 bool observesPermutation(const ASTContext &Context) {
   const auto IsPlainLoop = [](const Stmt *S) {
@@ -331,6 +355,10 @@ std::vector<std::string> macrosForModels(ASTContext &Context, bool IsWhole) {
     Macros.push_back("__MODEL_NAMES_LOCALES");
   if (readsLists(Context))
     Macros.push_back("__MODEL_READS_LISTS");
+  if (countIn(Context, isNameOfZone))
+    Macros.push_back("__MODEL_READS_ZONE_NAMES");
+  if (lendsOnlyStaticBuffers(Context))
+    Macros.push_back("__MODEL_BUFFERS_STAY");
   if (observesPermutation(Context))
     Macros.push_back("__MODEL_OBSERVES_PERMUTATION");
   if (countIn(Context, startsWithCount))

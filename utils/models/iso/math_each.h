@@ -175,7 +175,7 @@ void OF(sincos)(T x, T *sine, T *cosine) {
 COMPUTES_2(pow, y == 0 || x == 1                                            ? 1
                 : x != x || y != y                                          ? x + y
                 : x < 0 && OF(is_finite)(x) && OF(truncate_to_zero)(y) != y ? NOT_A_NUMBER
-                : x >= 0                                                    ? BETWEEN(0, LARGE)
+                : x > 0 || (x == 0 && y > 0)                                ? BETWEEN(0, LARGE)
                                                                             : OF(any)())
 COMPUTES_2(atan2, x != x || y != y ? NOT_A_NUMBER : BETWEEN((T)-3.1416, (T)3.1416))
 COMPUTES_2(hypot, !OF(is_finite)(x) || !OF(is_finite)(y)

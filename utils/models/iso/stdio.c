@@ -286,6 +286,8 @@ static int close_stream(FILE *f) {
   if (!s->is_open) /* Closing a stream twice is modeled as an invalid free(). */
     free(s);
 #endif
+  if (s->is_output)
+    use_buffer(s);
   s->is_open = 0;
   has_closed = __model_has_gaps = 1;
   return flush_memstream(s) ? EOF : __model_status();
@@ -355,7 +357,7 @@ static char *read_line(char *to, int size, struct stream *s) {
     __model_took();
     while (count < max) {
       int c = get(s);
-      if (c == EOF && (count == 0 || !s->has_ended))
+      if (c == EOF && (count == 0 || (!s->has_ended && errno != EAGAIN)))
         return 0;
       if (c == EOF)
         break;
@@ -381,7 +383,7 @@ static char *read_line(char *to, int size, struct stream *s) {
       to[count - 1] = '\n';
     __model_took();
     count = LINE(to, KEY(s), max, count, '\n');
-    if (count == max && count < size - 1 && to[count - 1] != '\n' && fails(s))
+    if (count == max && count < size - 1 && to[count - 1] != '\n' && fails(s) && errno != EAGAIN)
       return 0;
   }
   to[count] = 0;
@@ -436,8 +438,8 @@ static ssize_t get_line(char **line, size_t *size, int last, FILE *f) {
     *line = to;
     *size = capacity;
   }
-  if (guess == available && fails(s))
-    return -1;
+  if (guess == available) /* After an error too, the result is what has been read. */
+    fails(s);
   __model_bytes(to, (size_t)guess);
   if (pushback_count)
     to[0] = (char)last_pushback(s);
@@ -639,6 +641,10 @@ void perror(const char *s) {
 /* The contents of a buffer are indeterminate while the stream uses it. */
 static int buffer_at(FILE *f, char *to, size_t size) {
   check_not_closed((struct stream *)f);
+#ifndef __MODEL_BUFFERS_STAY /* exit() flushes each open stream, which no model shows. */
+  BEYOND(to && (((struct stream *)f)->is_output || f == stdout || f == stderr),
+         the_lifetime_of_this_stream_buffer);
+#endif
   if (to)
     __model_uses(to, size);
   const _Bool fails = __VERIFIER_nondet_bool();

@@ -565,8 +565,10 @@ int clearenv(void) {
 }
 int getloadavg(double to[], int count) {
   const int got = (int)__model_within(-1, count < 3 ? count : 3);
-  for (int i = 0; i < got; i++)
-    to[i] = drand48_value();
+  for (int i = 0; i < got; i++) {
+    const double load = __VERIFIER_nondet_double();
+    to[i] = load >= 0 && load <= 1 << 22 ? load : 0; /* Linux has no more threads. */
+  }
   return got;
 }
 /* Parses one item of a list such as `name=value,name`. */

@@ -30,6 +30,7 @@ double difftime(time_t a, time_t b) { return (double)a - (double)b; }
 static char zones[2][8] = {"GMT", "GMT"};
 char *tzname[2] = {zones[0], zones[1]};
 static void find_zone(void) {
+  BEYOND(1, long_names_of_time_zones);
   __model_text(zones[0], sizeof zones[0]);
   __model_text(zones[1], sizeof zones[1]);
 }
@@ -69,6 +70,9 @@ static void add_zone(long east, struct tm *to) {
   to->tm_isdst = (int)__model_within(-1, 1);
 #ifdef __USE_MISC
   to->tm_gmtoff = east;
+#ifdef __MODEL_READS_ZONE_NAMES
+  BEYOND(1, long_names_of_time_zones);
+#endif
   static char zone[8];
   __model_text(zone, sizeof zone);
   to->tm_zone = zone;

@@ -73,7 +73,13 @@ clock_t times(struct tms *to) {
 int get_nprocs(void) { return (int)__model_within(1, 65536); }
 int get_nprocs_conf(void) { return (int)__model_within(1, 65536); }
 STATUS(flock, int file, int how)
-ssize_t getrandom(void *to, size_t size, unsigned flags) { return __model_take(to, size); }
+/* Random bytes never run out, so they do not count as input. */
+ssize_t getrandom(void *to, size_t size, unsigned flags) {
+  const long got = __model_count(size);
+  if (got > 0)
+    __model_some_bytes(to, (size_t)got, size);
+  return got;
+}
 static ssize_t send_file(off_t *at, size_t size) {
   const ssize_t sent = __model_count(size);
   if (at && sent > 0)

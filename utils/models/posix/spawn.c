@@ -2,6 +2,7 @@
 /* <spawn.h>. The child process has no effect on this one. */
 #include "models.h"
 #include <spawn.h>
+#include <stdlib.h>
 
 /* These functions return 0 or an error number. */
 static int status(void) { return __model_natural(); }
@@ -21,20 +22,29 @@ static int begun(pid_t *to) {
 SPAWNS(posix_spawn)
 SPAWNS(posix_spawnp)
 int posix_spawn_file_actions_init(posix_spawn_file_actions_t *to) {
-  return __model_bytes(to, sizeof *to), status();
+  __model_bytes(to, sizeof *to);
+  to->__actions = 0;
+  return status();
 }
 int posix_spawn_file_actions_destroy(posix_spawn_file_actions_t *to) {
-  return (void)*(char *)to, status();
+  return free(to->__actions), status();
+}
+/* The actions lie in a heap block. */
+static int add_action(posix_spawn_file_actions_t *to) {
+  const int why = status();
+  if (!to->__actions && !why && !(to->__actions = malloc(1)))
+    return ENOMEM;
+  return why;
 }
 int posix_spawn_file_actions_addopen(posix_spawn_file_actions_t *__restrict to, int file,
                                      const char *__restrict path, int flags, mode_t mode) {
-  return READS_STRING(path), (void)*(char *)to, status();
+  return READS_STRING(path), add_action(to);
 }
 int posix_spawn_file_actions_addclose(posix_spawn_file_actions_t *to, int file) {
-  return (void)*(char *)to, status();
+  return add_action(to);
 }
 int posix_spawn_file_actions_adddup2(posix_spawn_file_actions_t *to, int file, int as) {
-  return (void)*(char *)to, status();
+  return add_action(to);
 }
 int posix_spawnattr_init(posix_spawnattr_t *to) { return __model_bytes(to, sizeof *to), status(); }
 int posix_spawnattr_destroy(posix_spawnattr_t *to) { return (void)*(char *)to, status(); }
@@ -47,7 +57,7 @@ int posix_spawnattr_setschedparam(posix_spawnattr_t *__restrict to,
 }
 int posix_spawn_file_actions_addchdir_np(posix_spawn_file_actions_t *__restrict to,
                                          const char *__restrict path) {
-  return READS_STRING(path), (void)*(char *)to, status();
+  return READS_STRING(path), add_action(to);
 }
 int posix_spawnattr_setflags(posix_spawnattr_t *to, short flags) {
   return (void)*(char *)to, status();

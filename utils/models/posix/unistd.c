@@ -26,6 +26,11 @@ int __model_descriptor(void) {
 #ifndef __MODEL_RUNS
   if (__model_has_gaps && guess)
     return guess - 1;
+  /* The program may have been started without a standard stream. */
+  static unsigned known_to_be_open;
+  if (guess && guess <= 3 && !((known_to_be_open | closed_files) >> (guess - 1) & 1))
+    return known_to_be_open |= (1u << guess) - 1, guess - 1;
+  known_to_be_open = 7;
 #endif
   (void)guess;
   if (closed_files) {
@@ -260,7 +265,8 @@ static char *directory(char *to, size_t size) {
     __model_fail(0);
     return 0;
   }
-  const size_t length = (size_t)__model_within(1, size < 2 || size > 4096 ? 4095 : (long)size - 1);
+  const size_t length = (size_t)__model_within(
+      1, size < 2 || size > MAX_PATH_LENGTH ? MAX_PATH_LENGTH : (long)size - 1);
   if (!to &&
       !(to = malloc(size < 2 ? length + 1 : size))) /* given a null buffer, glibc allocates one */
     return 0;
