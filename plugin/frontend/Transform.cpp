@@ -27,11 +27,8 @@ bool Job::addPrologue() {
       (Opts.Emit == EmitKind::Object && CI.getCodeGenOpts().CoverageMapping))
     New.Offsets.emplace();
   avoid(Opts.Avoids);
-  // A sketch is not C, and is made from an earlier output.
   if (Opts.Prof != Profile::Native &&
-      (Opts.LoopAbstraction == LoopAbstractionKind::None ||
-       Opts.LoopAbstraction == LoopAbstractionKind::Induction ||
-       Opts.LoopAbstraction == LoopAbstractionKind::Plain) &&
+      Opts.LoopAbstraction == LoopAbstractionKind::None &&
       usesC23(*Context, *Tokens, Opts.IsReadable))
     avoid(AvoidC23);
   Print.Prologue = undefinitions(*Tokens);
@@ -45,6 +42,7 @@ bool Job::addPrologue() {
 /// that is, a program with placeholders for invariants.
 bool Job::printAbstraction() {
   const bool KeepsLoops = Opts.LoopAbstraction == LoopAbstractionKind::Plain;
+  respellC23(*Context, *Tokens, *Edits);
   if (KeepsLoops) {
     Names Fresh(*Tokens);
     enforceEvalOrder(*Context, *Tokens, Fresh, *Edits);

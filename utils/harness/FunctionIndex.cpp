@@ -188,7 +188,7 @@ private:
     if (const FieldDecl *Field = E.getSourceBitField())
       Facts << ':' << Field->getBitWidth()->EvaluateKnownConstInt(Context);
     if (Expr::EvalResult Value;
-        isa<DeclRefExpr, IntegerLiteral, CharacterLiteral,
+        isa<DeclRefExpr, IntegerLiteral, CharacterLiteral, CXXBoolLiteralExpr,
             UnaryExprOrTypeTraitExpr, OffsetOfExpr>(E) &&
         E.isPRValue() && E.EvaluateAsInt(Value, Context))
       Facts << '=' << Value.Val.getInt();

@@ -299,7 +299,8 @@ PointsTo::Node PointsTo::computeValue(const Expr *E) {
   if (isa<UnaryExprOrTypeTraitExpr>(E) || isa<IntegerLiteral>(E) ||
       isa<CharacterLiteral>(E) || isa<FloatingLiteral>(E) ||
       isa<ImaginaryLiteral>(E) || isa<OffsetOfExpr>(E) ||
-      isa<ImplicitValueInitExpr>(E) || isa<GNUNullExpr>(E) ||
+      isa<ImplicitValueInitExpr>(E) ||
+      isa<GNUNullExpr, CXXNullPtrLiteralExpr, CXXBoolLiteralExpr>(E) ||
       isa<NoInitExpr>(E) || isa<DeclRefExpr>(E) || isa<TypeTraitExpr>(E) ||
       // A string literal is an rvalue only where it initializes an array.
       isa<StringLiteral>(E))

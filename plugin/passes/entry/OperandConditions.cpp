@@ -99,7 +99,7 @@ private:
   bool dependsOnlyOnParameters(const Expr *E, std::vector<const Expr *> &Guards,
                                bool &HasParameter, bool &IsComputed) const {
     E = E->IgnoreParenImpCasts();
-    if (isa<IntegerLiteral>(E) || isa<CharacterLiteral>(E))
+    if (isa<IntegerLiteral>(E) || isa<CharacterLiteral, CXXBoolLiteralExpr>(E))
       return true;
     if (const auto *Name = dyn_cast<DeclRefExpr>(E)) {
       HasParameter |= isa<ParmVarDecl>(Name->getDecl());

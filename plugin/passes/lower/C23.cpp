@@ -185,6 +185,12 @@ void respellC23(LoweredUnit &Unit) {
   Respeller(Unit.Context, Unit.Tokens, Unit.Edits).run(Unit.Opts.IsReadable);
 }
 
+void respellC23(ASTContext &Context, const TokenBuffer &Tokens,
+                EditSet &Edits) {
+  if (compat::isC23(Context.getLangOpts()))
+    Respeller(Context, Tokens, Edits).run(/*KeepsKeywords=*/false);
+}
+
 bool usesC23(ASTContext &Context, const TokenBuffer &Tokens, bool IsReadable) {
   if (!compat::isC23(Context.getLangOpts()))
     return false;

@@ -58,7 +58,7 @@ bool PartFinder::isUnchangedBy(const Expr *E,
   E = E->IgnoreParenCasts();
   llvm::APSInt Value;
   if (isa<IntegerLiteral>(E) || isa<FloatingLiteral>(E) ||
-      isa<CharacterLiteral>(E) || isa<StringLiteral>(E))
+      isa<CharacterLiteral, CXXBoolLiteralExpr>(E) || isa<StringLiteral>(E))
     return true;
   if (const auto *R = dyn_cast<DeclRefExpr>(E)) {
     const auto *V = dyn_cast<VarDecl>(R->getDecl());

@@ -127,6 +127,9 @@ void annotateInputDomains(LoweredUnit &Unit);
 void dropExtensions(LoweredUnit &Unit);
 /// Spells the constructs of C23 as GNU C11 does (C23.cpp).
 void respellC23(LoweredUnit &Unit);
+/// Likewise, for output that does not go through the lowering passes.
+void respellC23(clang::ASTContext &Context, const TokenBuffer &Tokens,
+                EditSet &Edits);
 bool usesC23(clang::ASTContext &Context, const TokenBuffer &Tokens,
              bool IsReadable);
 /// Makes implicit conversions in initializers explicit (Initializers.cpp).

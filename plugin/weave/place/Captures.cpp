@@ -57,7 +57,8 @@ bool isLiteral(const Expr *E) {
   if (const auto *U = dyn_cast<UnaryOperator>(E))
     return isLiteral(U->getSubExpr()) && !U->isIncrementDecrementOp() &&
            U->getOpcode() != UO_Deref;
-  return isa<IntegerLiteral>(E) || isa<CharacterLiteral>(E) ||
+  return isa<IntegerLiteral>(E) ||
+         isa<CharacterLiteral, CXXBoolLiteralExpr>(E) ||
          isa<FloatingLiteral>(E) || isa<clang::StringLiteral>(E) ||
          isa<UnaryExprOrTypeTraitExpr>(E) || isa<InitListExpr>(E);
 }

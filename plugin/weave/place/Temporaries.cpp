@@ -15,7 +15,8 @@ bool isLiteralConstant(const Expr *E) {
   if (const auto *U = dyn_cast<UnaryOperator>(E))
     return (U->getOpcode() == UO_Minus || U->getOpcode() == UO_Plus) &&
            isLiteralConstant(U->getSubExpr());
-  return isa<IntegerLiteral>(E) || isa<CharacterLiteral>(E) ||
+  return isa<IntegerLiteral>(E) ||
+         isa<CharacterLiteral, CXXBoolLiteralExpr>(E) ||
          isa<FloatingLiteral>(E) || isa<clang::StringLiteral>(E);
 }
 
