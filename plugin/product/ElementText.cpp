@@ -6,6 +6,7 @@
 #include "support/Types.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/Decl.h"
+#include "clang/AST/ExprCXX.h"
 #include "llvm/ADT/StringMap.h"
 
 using namespace clang;

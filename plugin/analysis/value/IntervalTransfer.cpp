@@ -8,6 +8,7 @@
 #include "support/ast/Attributes.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
+#include "clang/AST/ExprCXX.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace clang;

@@ -6,6 +6,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/ast/Children.h"
+#include "clang/AST/Attr.h"
 
 using namespace clang;
 

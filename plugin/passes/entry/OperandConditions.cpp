@@ -3,6 +3,7 @@
 
 #include "passes/entry/OperandConditions.h"
 #include "support/ast/Visitor.h"
+#include "clang/AST/ExprCXX.h"
 #include "clang/AST/PrettyPrinter.h"
 #include "llvm/ADT/STLExtras.h"
 

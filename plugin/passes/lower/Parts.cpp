@@ -5,6 +5,7 @@
 #include "cfa/EvaluationOrder.h"
 #include "support/Compat.h"
 #include "support/Types.h"
+#include "clang/AST/ExprCXX.h"
 
 using namespace clang;
 

@@ -11,6 +11,7 @@
 
 #include "analysis/effects/DefUse.h"
 #include "weave/place/FunctionWeave.h"
+#include "clang/AST/ExprCXX.h"
 
 using namespace clang;
 

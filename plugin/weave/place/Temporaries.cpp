@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/place/Temporaries.h"
+#include "clang/AST/ExprCXX.h"
 
 using namespace clang;
 

@@ -68,7 +68,7 @@ const GlobalValue &Project::resolve(const GlobalValue &G) const {
   if (const auto *Alias = dyn_cast<GlobalAlias>(&G))
     return *Alias->getAliaseeObject();
   if (G.hasLocalLinkage() || (!G.isDeclaration() && !G.isWeakForLinker()))
-    return G;
+    return G; // NOLINT(bugprone-return-const-ref-from-parameter)
   const std::vector<const GlobalValue *> &All =
       ByName.find(G.getName())->second;
   const auto Rank = [&](const GlobalValue *Each) {
