@@ -6,8 +6,8 @@
 // `auto x = 1L` as an int and ignores `[[gnu::cleanup(f)]]`.
 //
 // The readable form keeps the keywords and the standard attributes, for which
-// its command has `--c23`. `typeof_unqual`, `_BitInt` and `f(...)` always stay,
-// and a verifier that lacks them rejects the program.
+// its command has `--c23`. `typeof_unqual`, `_BitInt`, `f(...)` and Clang's
+// attributes always stay, and a verifier that lacks them rejects the program.
 //
 //===----------------------------------------------------------------------===//
 
@@ -34,6 +34,16 @@ const char *olderKeyword(StringRef Keyword) {
       .Case("static_assert", "_Static_assert")
       .Case("thread_local", "_Thread_local")
       .Case("true", "((_Bool)1)")
+      .Default(nullptr);
+}
+
+const char *olderAttribute(StringRef Name) {
+  return llvm::StringSwitch<const char *>(Name.trim('_'))
+      .Case("deprecated", "")
+      .Case("fallthrough", "__attribute__((__fallthrough__)) ")
+      .Case("maybe_unused", "__attribute__((__unused__)) ")
+      .Case("nodiscard", "")
+      .Case("noreturn", "__attribute__((__noreturn__)) ")
       .Default(nullptr);
 }
 
@@ -148,25 +158,34 @@ private:
       Edits.insertAfter(Colon, ";");
   }
 
-  /// Gives GCC's attributes in the `[[...]]` at \p Begin their old syntax, and
-  /// drops the others, which are hints. Returns the token after the brackets.
-  TokenIndex respellAttributes(TokenIndex Begin, bool KeepsHints) {
-    Codes Kept;
+  /// Gives the attributes of GCC and of the standard in the `[[...]]` at \p Begin
+  /// their old syntax. Returns the token after the brackets.
+  TokenIndex respellAttributes(TokenIndex Begin, bool KeepsStandard) {
+    Codes Others, Old;
+    bool HasGCCs = false;
     TokenIndex I = Begin + 2;
     for (unsigned Depth = 0, First = I; I + 1 < Tokens.size(); ++I) {
-      if (!Depth && Tokens[I].isOneOf(tok::comma, tok::r_square)) {
-        if (const std::string Vendor = Tokens.spelling(First);
-            Vendor == "gnu" || Vendor == "__gnu__")
-          Kept.push_back(
-              c::quote("__attribute__(($0)) ", c::tokens({First + 2, I})));
-        First = I + 1;
-        if (Tokens[I].is(tok::r_square))
-          break;
-      }
       Depth += Tokens[I].is(tok::l_paren) - Tokens[I].is(tok::r_paren);
+      if (Depth || !Tokens[I].isOneOf(tok::comma, tok::r_square))
+        continue;
+      const std::string Word = Tokens.spelling(First);
+      if (StringRef(Word).trim('_') == "gnu") {
+        HasGCCs = true;
+        Old.push_back(
+            c::quote("__attribute__(($0)) ", c::tokens({First + 2, I})));
+      } else if (const char *Older = olderAttribute(Word)) {
+        Old.push_back(Older);
+      } else if (First < I) {
+        Others.push_back(c::quote("[[$0]] ", c::tokens({First, I})));
+      }
+      First = I + 1;
+      if (Tokens[I].is(tok::r_square))
+        break;
     }
-    if (!KeepsHints || !Kept.empty())
-      Edits.replace({Begin, I + 2}, c::paste(Kept));
+    if (HasGCCs || (!KeepsStandard && !Old.empty())) {
+      llvm::append_range(Others, Old);
+      Edits.replace({Begin, I + 2}, c::paste(Others));
+    }
     return I + 2;
   }
 
