@@ -24,4 +24,4 @@ void first_array(struct counts *c, int k) { while (c->of[0] > 0) c->of[0]--, tot
 
 // A caller outside the project may pass &s->pos, although the types are equal.
 struct cursor { unsigned long pos, end; };
-void outside(struct cursor *s, unsigned long *out) { while (s->pos < s->end) s->pos++, *out = 0; } // proved-if: no callback, foreign code or pointer alias
+void outside(struct cursor *s, unsigned long *out) { while (s->pos < s->end) s->pos++, *out = 0; } // holds-if: no callback, foreign code or pointer alias

@@ -13,7 +13,7 @@ void inclusive_index(int *a, int n) { for (int i = 0; i <= n; i++) a[i] = 0; } /
 void until_overflow(int i) { while (++i > 0) work(i); } // unknown: overflow
 void never_negative(size_t n) { for (size_t i = n; i >= 0; i--) work(i); } // unknown
 void down_past_zero(size_t n) { for (size_t i = n - 1; i < n; i--) work(i); } // proved
-void modular(unsigned n) { do work(0); while (--n); } // proved
+void modular(unsigned n) { do work(0); while (--n); } // holds-if: without wrapping around
 void signed_modular(int n) { do work(0); while (--n); } // unknown: overflow
 void skips_zero(unsigned n) { while (n) n -= 2; } // unknown: below zero
 void even(unsigned n) { if (n % 2 == 0) while (n) n -= 2; } // proved

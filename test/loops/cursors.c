@@ -26,7 +26,7 @@ void skips_step(bytes p, bytes end) { while (p < end) { if (*p == 7) continue; p
 void string(const char *s) { while (*s) s++; } // proved-if: the string that `*s` reads is terminated
 void finds_next(const char *s) { while ((s = strchr(s, ','))) s++; } // proved
 void finds_same(const char *s) { while ((s = strchr(s, ','))) show(s); } // unknown
-void range(long *p, long *end) { for (; p != end; p++) show(p); } // proved-if: delimit an array
+void range(long *p, long *end) { for (; p != end; p++) show(p); } // holds-if: delimit an array
 void range_skips_end(long *p, long *end) { for (; p != end; p += 2) show(p); } // unknown
 
 void words(bytes p, bytes end) {

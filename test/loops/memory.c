@@ -11,7 +11,7 @@ unsigned global;
 static void reset(void) { global = 9; }
 
 void member(struct state *s) { while (s->left) s->left--, s->other++; } // proved: s->left
-void bytes(struct state *s) { while (s->left) s->left--, *s->out = 1; } // proved-if: modifies `s->left`
+void bytes(struct state *s) { while (s->left) s->left--, *s->out = 1; } // holds-if: modifies `s->left`
 void alias(struct state *s, struct state *t) { while (s->left) s->left--, t->left++; } // unknown
 void callee(struct state *s) { while (s->left) s->left--, refill(s); } // unknown
 void argument(struct state *s) { while (s->left) s->left--, set(&s->left); } // unknown

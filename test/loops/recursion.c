@@ -6,7 +6,7 @@ int more(void), odd(unsigned);
 
 int factorial(int n) { return n > 0 ? n * factorial(n - 1) : 1; } // proved
 int negative(int n) { return n ? negative(n - 1) : 1; } // unknown
-int size(struct tree *t) { return t ? size(t->left) + size(t->right) : 0; } // proved-if: acyclic
+int size(struct tree *t) { return t ? size(t->left) + size(t->right) : 0; } // holds-if: acyclic
 int second_call(unsigned n) { return n ? second_call(n - 1) + second_call(n) : 0; } // unknown
 int even(unsigned n) { return !n || odd(n - 1); } // proved
 int odd(unsigned n) { return even(n); }

@@ -13,6 +13,6 @@ void swaps_twice(const unsigned short *p) { while (ntohs(*p)) p += ntohs(*p); } 
 char *output;
 static void emit(void) { *output++ = 0; }
 static void clear(unsigned char *p) { *p = 0; }
-void rereads(const unsigned char *p) { for (; *p; p += *p) emit(); } // proved-if: no call modifies the const data `*p`
+void rereads(const unsigned char *p) { for (; *p; p += *p) emit(); } // holds-if: no call modifies the const data `*p`
 void not_const(unsigned char *p) { for (; *p; p += *p) emit(); } // unknown
 void casts(const unsigned char *p) { for (; *p; p += *p) clear((unsigned char *)p); } // unknown

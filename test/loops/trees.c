@@ -3,12 +3,12 @@
 struct node { struct node *child, *next, *parent; };
 
 void walks(struct node *p) {
-  while (p) { // proved-if: form a tree
+  while (p) { // holds-if: form a tree
     if (p->child) {
       p = p->child;
       continue;
     }
-    while (p && !p->next) // proved-if: acyclic
+    while (p && !p->next) // holds-if: acyclic
       p = p->parent;
     if (p)
       p = p->next;

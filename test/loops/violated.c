@@ -1,7 +1,7 @@
-// A hang that the fuzzer finds overrides a proof whose assumption is false.
+// A hang that the fuzzer finds overrides a result whose condition is false.
 // REQUIRES: sandbox, x86-64
 // RUN: %not %check --property termination --max-runs 2000 %s | %FileCheck %s
-// CHECK: 1 loop: 0 proved, 1 proved with assumptions, 0 violated
+// CHECK: 1 loop: 0 proved, 0 proved with assumptions, 1 conditional, 0 violated
 // CHECK: 1 loop: 0 proved, 0 proved with assumptions, 1 violated
 struct node { struct node *next; };
 

@@ -16,7 +16,7 @@ actual = {(pathlib.Path(loop["file"]).name, loop["line"]): loop
 problems = [loop["text"] for loop in actual.values() if "has failed" in loop["text"]]
 for file in (pathlib.Path(word) for word in command if word.endswith(".c")):
     for number, line in enumerate(file.read_text().splitlines(), 1):
-        expected = re.search(r"// (proved-if|proved|unknown|intended)(?:: (.*))?$", line)
+        expected = re.search(r"// (holds-if|proved-if|proved|unknown|intended)(?:: (.*))?$", line)
         loop = actual.get((file.name, number))
         if (expected or loop) and not (expected and loop and loop["verdict"] == expected[1] and (expected[2] or "") in loop["text"]):
             problems.append(f"{file.name}:{number}: {line.strip()}\n  got: {loop and loop['text']}")

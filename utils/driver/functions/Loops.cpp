@@ -67,6 +67,13 @@ static std::vector<unsigned> intendedLines(const json::Object &Function) {
   return Lines;
 }
 
+static void acceptConditions(FunctionTermination &T) {
+  T.Condition.reset();
+  for (LoopResult &L : T.Loops)
+    if (L.Is == LoopResult::HoldsIf)
+      L.Is = LoopResult::ProvedIf;
+}
+
 /// Returns the engine's answer for each of \p Asked, or nothing after reporting an
 /// error. The answers are missing if the deadline comes first, or the engine fails.
 static std::optional<std::vector<FunctionTermination>>
@@ -105,6 +112,8 @@ runEngine(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
                  "", Dir.file("log"), {Deadline, Request.Memory});
   auto Answers = deserialize<std::vector<FunctionTermination>>(
       readTrustedFile(Dir.file("answer")));
+  if (Answers && Request.AllowsAnyPrecondition)
+    for_each(*Answers, acceptConditions);
   if (Answers || isOver(Deadline))
     return Answers ? std::move(*Answers) : std::vector<FunctionTermination>();
   const OutputScope Printing;
@@ -131,6 +140,14 @@ static PropertyResult resultOf(const CheckRequest &Request,
               "'// transver: ignore termination' (--list loops shows all)";
     return R;
   }
+  if (T.Condition) {
+    Remark Note = remarkOf(*T.Condition);
+    Note.Text = "holds if " + Note.Text;
+    R.setUnknown(UnknownReason::Conditional, Note);
+    R.NextStep = "check the conditions that --list loops shows, and accept "
+                 "them with --preconditions any";
+    return R;
+  }
   std::vector<std::string> Foreign;
   for (const std::string &Name : T.Undefined)
     if (!Library.count(Name) || StringRef(Name).contains("pthread_"))
@@ -141,7 +158,7 @@ static PropertyResult resultOf(const CheckRequest &Request,
     for (const std::string &Each : L.Assumes)
       if (!is_contained(R.Assumes, "assuming that " + Each))
         R.Assumes.push_back("assuming that " + Each);
-  if (T.HasConditionalCallee)
+  if (T.HasAssumingCallee)
     R.Assumes.push_back("assuming the conditions of its callees' loops, which "
                         "--list loops shows");
   if (!Foreign.empty())
@@ -182,12 +199,12 @@ static bool analyzeLoops(const CheckRequest &Request,
     F->Loops = T.Loops;
     F->Properties = {F->ByLoops.emplace(resultOf(Request, T, Library))};
     // Only a whole program may do without the conditions of its loops.
-    const bool IsConditional =
-        T.HasConditionalCallee || any_of(T.Loops, [](const LoopResult &L) {
-          return L.Is == LoopResult::ProvedIf;
+    const bool Assumes =
+        T.HasAssumingCallee || any_of(T.Loops, [](const LoopResult &L) {
+          return L.isRanked() && L.Is != LoopResult::Proved;
         });
-    F->IsDone = (F->status() == IsTrue && !(IsConditional && F->isMain())) ||
-                IsOnlyEngine;
+    F->IsDone = IsOnlyEngine || (!T.Obstacle && !(Assumes && F->isMain()) &&
+                                 (T.Condition || F->status() == IsTrue));
   }
   return true;
 }
@@ -228,7 +245,7 @@ void concludeLoops(const CheckRequest &Request, CheckedFunction &F) {
     return;
   }
   for (LoopResult &L : *F.Loops)
-    if (L.Is == LoopResult::Unknown) {
+    if (L.Is == LoopResult::Unknown || L.Is == LoopResult::HoldsIf) {
       L.Is = LoopResult::ProvedIf;
       L.Assumes = {"the assumptions of the proof of " + F.Name + "() " +
                    F.worst().provers() + " hold"};
@@ -275,7 +292,7 @@ static void compareLoops(ArrayRef<LoopResult> Old, ArrayRef<LoopResult> New,
     if (Same.size() != 1 && Old.size() == New.size())
       Same = {Old[I]};
     if (!Same.empty() &&
-        all_of(Same, [](const LoopResult &L) { return L.isProved(); }))
+        all_of(Same, [](const LoopResult &L) { return L.isRanked(); }))
       printLostProof(New[I], Base);
   }
 }

@@ -42,15 +42,15 @@ static std::string kindOf(const LoopResult &L) {
 }
 
 static StringRef outcomeOf(const LoopResult &L) {
-  return std::array{"violated", "unknown", "intended", "proved-if",
-                    "proved"}[L.Is];
+  return std::array{"violated", "unknown",   "intended",
+                    "holds-if", "proved-if", "proved"}[L.Is];
 }
 
 std::string describeLoop(const LoopResult &L) {
   const std::string Subject = "this " + kindOf(L);
   if (L.Is == LoopResult::Intended)
     return Subject + " is not meant to end";
-  if (!L.isProved())
+  if (!L.isRanked())
     return Subject + (L.Is == LoopResult::Violated ? " does" : " may") +
            " not end: " + L.Where.Text;
   return Subject + " ends" +
@@ -71,6 +71,9 @@ std::string countLoops(ArrayRef<ListedLoop> Loops) {
          (Recursions ? " and " + countOf(Recursions, "recursion") : "") + ": " +
          utostr(Count[LoopResult::Proved]) + " proved, " +
          utostr(Count[LoopResult::ProvedIf]) + " proved with assumptions, " +
+         (Count[LoopResult::HoldsIf]
+              ? utostr(Count[LoopResult::HoldsIf]) + " conditional, "
+              : "") +
          utostr(Count[LoopResult::Violated]) + " violated, " +
          utostr(Count[LoopResult::Unknown]) + " unknown" +
          (Count[LoopResult::Intended]
@@ -140,7 +143,7 @@ json::Object asJSON(const LoopResult &L) {
   O["kind"] = kindOf(L);
   O["verdict"] = outcomeOf(L);
   O["lastLine"] = L.LastLine;
-  if (L.isProved()) {
+  if (L.isRanked()) {
     O["ranking"] = utf8(L.Ranking);
     O["assumptions"] = json::Array(map_range(L.Assumes, utf8));
   } else {
@@ -154,8 +157,9 @@ json::Object asJSON(const LoopResult &L) {
 
 json::Object asRow(const ListedLoop &Listed) {
   const LoopResult &L = *Listed.Loop;
-  const StringRef Verdict =
-      L.Is > LoopResult::Unknown ? "proved" : outcomeOf(L);
+  const StringRef Verdict = L.Is == LoopResult::HoldsIf  ? "unknown"
+                            : L.Is > LoopResult::Unknown ? "proved"
+                                                         : outcomeOf(L);
   json::Object Site = asJSON(L.Where, describeLoop(L)), Row = Site;
   Site["status"] = Row["verdict"] = Verdict;
   Row["function"] = utf8(Listed.Function->Name);

@@ -280,9 +280,10 @@ json::Object loopResult(const ListedLoop &Listed, Rules &Known, Locator &P) {
   Where["logicalLocations"] = logicalLocations({"", Listed.Function->Name, 0});
   json::Object Found{{"ruleId", Rule},
                      {"ruleIndex", Known.indexOf(Rule)},
-                     {"kind", IsOpen         ? "open"
-                              : L.isProved() ? "pass"
-                                             : "notApplicable"},
+                     {"kind", IsOpen                        ? "open"
+                              : L.Is == LoopResult::HoldsIf ? "review"
+                              : L.isRanked()                ? "pass"
+                                                            : "notApplicable"},
                      {"level", "none"},
                      {"message", message(describeLoop(L))},
                      {"locations", json::Array{std::move(Where)}},

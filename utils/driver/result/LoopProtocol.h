@@ -23,14 +23,22 @@ struct LoopNote {
 
 /// Whether a loop or a recursion ends, provided that each of its iterations does.
 struct LoopResult {
-  /// An earlier outcome deserves more attention.
-  enum Outcome { Violated, Unknown, Intended, ProvedIf, Proved } Is = Unknown;
+  /// An earlier outcome deserves more attention. ProvedIf assumes something of the
+  /// machine, and HoldsIf something of the program, which makes it no proof.
+  enum Outcome {
+    Violated,
+    Unknown,
+    Intended,
+    HoldsIf,
+    ProvedIf,
+    Proved
+  } Is = Unknown;
   bool IsRecursion = false;
   /// The loop's keyword or the recursive call, and the reason for Unknown.
   LoopNote Where;
   unsigned LastLine = 0;
   std::string Ranking; ///< Lexicographic components are separated by commas.
-  std::vector<std::string> Assumes; ///< The conditions of ProvedIf.
+  std::vector<std::string> Assumes; ///< For HoldsIf and ProvedIf.
   std::vector<LoopNote> Path;       ///< An iteration without progress.
   std::vector<LoopNote> Warnings;   ///< About the user's annotations.
   /// From 0 to 100: how much that iteration resembles a real hang.
@@ -38,7 +46,7 @@ struct LoopResult {
   TRANSVER_FIELDS(Is, IsRecursion, Where, LastLine, Ranking, Assumes, Path,
                   Warnings, Suspicion)
 
-  bool isProved() const { return Is >= ProvedIf; }
+  bool isRanked() const { return Is >= HoldsIf; }
 };
 
 /// The reason of a loop that the deadline has cut off.
@@ -70,10 +78,12 @@ struct FunctionTermination {
   std::vector<LoopResult> Loops; ///< Its own, in source order.
   /// What may keep it or a callee from returning. Unset if it terminates.
   std::optional<LoopNote> Obstacle;
-  bool HasConditionalCallee = false; ///< A loop of a callee is not Proved.
+  /// A loop of it or of a callee that is only HoldsIf, and the conditions.
+  std::optional<LoopNote> Condition;
+  bool HasAssumingCallee = false; ///< A loop of a callee is not Proved.
   bool CallsPointer = false;
   std::vector<std::string> Undefined; ///< It may call these, also indirectly.
-  TRANSVER_FIELDS(Loops, Obstacle, HasConditionalCallee, CallsPointer,
+  TRANSVER_FIELDS(Loops, Obstacle, Condition, HasAssumingCallee, CallsPointer,
                   Undefined)
 };
 

@@ -62,6 +62,7 @@ enum class UnknownReason {
   OtherViolation, ///< Checking stopped at another property, or in a callee.
   OldViolation,   ///< It is violated, but also before the change under review.
   Unconfirmed,    ///< One prover has a proof, but two are required.
+  Conditional,    ///< It holds if something is true of the program.
   Undecided,      ///< The engines gave up, or ran out of time.
   CandidateBug,   ///< A public function needs an inadmissible precondition.
   NotChecked,     ///< No engine had its turn.

@@ -194,6 +194,46 @@ const Function *Program::targetOf(const CallBase &Call) const {
              : dyn_cast<Function>(&Units.resolve(*Named));
 }
 
+/// Returns the store of `++` or `--` if \p I loads its operand.
+static const Instruction *storeOfIncrement(const Instruction &I) {
+  const Instruction *Sum = isa<LoadInst>(I) ? I.getNextNode() : nullptr;
+  const auto *Store =
+      dyn_cast_or_null<StoreInst>(Sum ? Sum->getNextNode() : nullptr);
+  return Store && Store->getPointerOperand() == I.getOperand(0) &&
+                 Store->getValueOperand() == Sum
+             ? Store
+             : nullptr;
+}
+
+SmallVector<const Instruction *>
+Program::unsequencedWith(const Instruction &I) const {
+  // Without optimization, only a variable takes a value to another statement.
+  SmallSetVector<const Instruction *, 16> Enclosing, Others;
+  Enclosing.insert(&I);
+  for (size_t Next = 0; Next < Enclosing.size(); ++Next)
+    for (const User *U : Enclosing[Next]->users())
+      if (!isVariable(*U))
+        Enclosing.insert(cast<Instruction>(U));
+  const auto AddOperands = [&](const Instruction &Of) {
+    for (const Value *V : Of.operand_values())
+      if (const auto *Operand = dyn_cast<Instruction>(V);
+          Operand && !isVariable(*V) && !Enclosing.count(Operand))
+        Others.insert(Operand);
+  };
+  for (const Instruction *Each : drop_begin(Enclosing))
+    if (!isa<PHINode>(Each))
+      AddOperands(*Each);
+  SmallVector<const Instruction *> Effects;
+  for (size_t Next = 0; Next < Others.size(); ++Next) {
+    const Instruction &Each = *Others[Next];
+    if (const Instruction *Effect =
+            isa<CallBase>(Each) ? &Each : storeOfIncrement(Each))
+      Effects.push_back(Effect);
+    AddOperands(Each);
+  }
+  return Effects;
+}
+
 std::string Spelling::operand() const {
   int Depth = 0;
   for (const char C : Text)

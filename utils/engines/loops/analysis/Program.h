@@ -56,6 +56,11 @@ public:
   /// Returns true if \p V is a read of a variable, or a variable's merged value.
   bool isVariable(const llvm::Value &V) const { return Variables.count(&V); }
 
+  /// Returns the calls and increments of memory that are operands of the same
+  /// expression as \p I, and that C may evaluate before or after it.
+  llvm::SmallVector<const llvm::Instruction *>
+  unsequencedWith(const llvm::Instruction &I) const;
+
   /// Returns the expression that computes \p V, down to \p Depth operators.
   Spelling spell(const llvm::Value &V, unsigned Depth = 8) const;
   /// Returns the lvalue that \p Pointer points to.

@@ -85,6 +85,13 @@ Activation &Slice::enter(Activation &A, const CallBase &Call) {
       F, P.graphOf(F), &A, &Call, A.at(&Call), isInside(A, *Call.getParent())});
 }
 
+bool Slice::dependsOnOrder(const CallBase &Call) {
+  return any_of(P.unsequencedWith(Call), [&](const Instruction *Other) {
+    return Writes.of(*Other).WritesElsewhere ||
+           !Writes.of(*Other).Pointers.empty();
+  });
+}
+
 Activation *Slice::inlineCall(Activation &A, const CallBase &Call) {
   const Function *F = P.targetOf(Call);
   if (!F || F->isDeclaration() || F == &Main->In->F)
@@ -106,6 +113,8 @@ Activation *Slice::inlineCall(Activation &A, const CallBase &Call) {
     DependsOnCallees = true;
     return nullptr;
   }
+  if (dependsOnOrder(Call))
+    return nullptr;
   Activation &Callee = enter(A, Call);
   Returned.insert(&Callee);
   assume(A, *Call.getNextNode(), reaches(Callee, *G.Return->getParent()));

@@ -20,7 +20,7 @@
 //
 // The slice over-approximates. Whatever is unsupported, out of Scope or over the
 // budget is a fresh symbol. So is the result of a signed overflow of a value that
-// changes in the loop.
+// changes in the loop, and a value that may depend on the order of evaluation.
 // Other undefined behavior is assumed not to occur.
 //
 //===----------------------------------------------------------------------===//
@@ -204,6 +204,8 @@ private:
 
   // Slice.cpp: control flow and loops.
   Activation &enter(Activation &A, const llvm::CallBase &Call);
+  /// Returns true if another operand may write memory before or after \p Call.
+  bool dependsOnOrder(const llvm::CallBase &Call);
   Ref hasPassed(const Position &At);
   void assume(Activation &A, const llvm::Instruction &At, Ref Fact);
   Ref selectorOf(Activation &A, const llvm::BasicBlock &B);

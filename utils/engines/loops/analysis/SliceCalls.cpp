@@ -109,7 +109,7 @@ Ref Slice::evaluateCall(Activation &A, const CallBase &Call) {
                                  advancesStream(A, Call)}));
     return Status;
   }
-  if (Model.Argument >= Call.arg_size() ||
+  if (Model.Argument >= Call.arg_size() || dependsOnOrder(Call) ||
       widthOf(*Call.getArgOperand(Model.Argument)) <= 1)
     return nullptr;
   const bool ReadsString = IsInside && Within.Reach > Scope::LoopOnly &&

@@ -259,6 +259,10 @@ Ref Slice::load(Activation &A, const LoadInst &I) {
                               I.getType()->isPointerTy(),
                               !Where.IsMember && isConst(P.spell(I).Type)});
   assumeValid(A, I, &Pointer);
+  if (any_of(P.unsequencedWith(I), [&](const Instruction *Other) {
+        return isa<CallBase>(Other) && mayWrite(A, *Other, C);
+      }))
+    return nullptr;
   const auto *Table = dyn_cast<GlobalVariable>(Where.Base);
   if (!Table || !P.Units.isConstant(*Table))
     return readBefore(A, I, C);

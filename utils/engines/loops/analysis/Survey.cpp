@@ -166,7 +166,7 @@ Error Survey::writeAudit() {
   Prover.Auditor = &Auditor;
   for (const Function *F : Wanted)
     for (auto &[C, Result] : Questions[F])
-      if (Result.isProved())
+      if (Result.isRanked())
         Prover.prove(C, Result);
   Auditor.instrument();
   for (const std::unique_ptr<Module> &Unit : P.Units.units()) {
@@ -195,7 +195,7 @@ FunctionTermination Survey::summarize(const Function &F) {
     if (std::pair(R.Is, Joint.Suspicion) < std::pair(Joint.Is, R.Suspicion))
       Joint = R;
     for (const std::string &Each : R.Assumes)
-      if (Joint.isProved() && !is_contained(Joint.Assumes, Each))
+      if (Joint.isRanked() && !is_contained(Joint.Assumes, Each))
         Joint.Assumes.push_back(Each);
   }
   append_range(T.Loops, make_second_range(ByLocation));
@@ -228,6 +228,9 @@ FunctionTermination Survey::summarize(const Function &F) {
       T.Obstacle->Text =
           std::string(R.IsRecursion ? "this recursion" : "this loop") +
           " may not end: " + R.Where.Text;
+    } else if (R.Is == LoopResult::HoldsIf) {
+      T.Condition = R.Where;
+      T.Condition->Text = join(R.Assumes, ", and ");
     }
   return T;
 }
@@ -239,15 +242,17 @@ bool inherit(FunctionTermination &Caller, const FunctionTermination &Callee) {
   if ((Caller.Obstacle = Callee.Obstacle))
     return true;
   const auto Extent = [&] {
-    return std::tuple(Caller.CallsPointer, Caller.HasConditionalCallee,
-                      Caller.Undefined.size());
+    return std::tuple(Caller.CallsPointer, Caller.HasAssumingCallee,
+                      Caller.Condition.has_value(), Caller.Undefined.size());
   };
   const auto Before = Extent();
+  if (!Caller.Condition)
+    Caller.Condition = Callee.Condition;
   Caller.CallsPointer |= Callee.CallsPointer;
-  Caller.HasConditionalCallee |= Callee.HasConditionalCallee ||
-                                 any_of(Callee.Loops, [](const LoopResult &R) {
-                                   return R.Is != LoopResult::Proved;
-                                 });
+  Caller.HasAssumingCallee |=
+      Callee.HasAssumingCallee || any_of(Callee.Loops, [](const LoopResult &R) {
+        return R.Is != LoopResult::Proved;
+      });
   std::vector<std::string> Both;
   std::set_union(Caller.Undefined.begin(), Caller.Undefined.end(),
                  Callee.Undefined.begin(), Callee.Undefined.end(),
@@ -259,7 +264,7 @@ bool inherit(FunctionTermination &Caller, const FunctionTermination &Callee) {
 std::vector<FunctionTermination> Survey::conclude() {
   for (const LoopRequest::Function &Each : Request.Functions)
     for (auto &[C, R] : Questions[functionOf(Each)])
-      if (!R.isProved() && (is_contained(Each.Intended, 0u) ||
+      if (!R.isRanked() && (is_contained(Each.Intended, 0u) ||
                             is_contained(Each.Intended, R.Where.Line)))
         R.Is = LoopResult::Intended;
   std::map<const Function *, FunctionTermination> Results;

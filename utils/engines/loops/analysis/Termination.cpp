@@ -6,6 +6,7 @@
 #include "engines/loops/analysis/Explain.h"
 #include "engines/loops/analysis/Lists.h"
 #include "engines/loops/analysis/Ranking.h"
+#include "engines/loops/analysis/WrapAround.h"
 
 using namespace llvm;
 
@@ -73,6 +74,8 @@ public:
   }
 
   std::vector<RankingCandidate> Ranking; ///< Set if run() succeeds.
+  bool IsConditional =
+      false; ///< The proof assumes a shape of the program's data.
   bool WasOutOfWork = false;
 
 private:
@@ -240,7 +243,7 @@ private:
                               "the nodes after " + List.Cursor->Name.Text +
                                   " in preorder",
                               List.Assumes, /*IsGhost=*/true});
-      return true;
+      return IsConditional = true;
     }
     Z.push();
     Z.assume(List.IsAcyclic);
@@ -264,7 +267,7 @@ private:
     Z.pop();
     if (IsProved)
       Result.Assumes.push_back(List.Assumes);
-    return IsProved;
+    return IsConditional = IsProved;
   }
 
   /// Handles `for (p = begin; p != end; p++)` if it does not access `*p`.
@@ -294,7 +297,7 @@ private:
       accept(RankingCandidate{Length, To.Text + " - " + From.operand(),
                               "`" + From.Text + "` and `" + To.Text +
                                   "` delimit an array"});
-      return true;
+      return IsConditional = true;
     }
     return false;
   }
@@ -343,7 +346,10 @@ bool LoopProver::attempt(Slice &S, LoopResult &Result, bool Explains) {
   AssumeOf("no call modifies the const data ", S.ConstCells.getArrayRef());
 
   Result.Is =
-      Result.Assumes.empty() ? LoopResult::Proved : LoopResult::ProvedIf;
+      Own.IsConditional || !S.TrustedCells.empty() || !S.ConstCells.empty()
+          ? LoopResult::HoldsIf
+      : Result.Assumes.empty() ? LoopResult::Proved
+                               : LoopResult::ProvedIf;
   Result.Where.Text.clear();
   Result.Path.clear();
   Result.Suspicion = 0;
@@ -372,6 +378,11 @@ std::unique_ptr<Slice> LoopProver::slice(const Cycle &C, Scope Within) {
   return std::make_unique<Slice>(P, Writes, C, Within);
 }
 
+bool LoopProver::canSliceFrom(const CallBase &Call, const Cycle &C) {
+  const FlowGraph &G = P.graphOf(*Call.getFunction());
+  return !G.Unsupported && Call.getFunction() != C.F && G.Index.count(&Call);
+}
+
 bool LoopProver::proveForEachCaller(const Cycle &C, Scope Within,
                                     LoopResult &Result) {
   const std::vector<const CallBase *> Calls = Writes.allCallsOf(*C.F);
@@ -381,28 +392,61 @@ bool LoopProver::proveForEachCaller(const Cycle &C, Scope Within,
   std::set<std::string> Assumes = {C.F->getName().str() +
                                    "() is called only as in its file"},
                         Rankings;
+  LoopResult::Outcome Weakest = LoopResult::ProvedIf;
   for (const CallBase *Call : Calls) {
-    const FlowGraph &G = P.graphOf(*Call->getFunction());
-    if (G.Unsupported || Call->getFunction() == C.F || !G.Index.count(Call))
+    if (!canSliceFrom(*Call, C))
       return false;
     Within.Caller = Call;
     if (!attemptAndMinimize(C, *slice(C, Within), Joint, /*Explains=*/false))
       return false;
     Assumes.insert(Joint.Assumes.begin(), Joint.Assumes.end());
     Rankings.insert(Joint.Ranking);
+    Weakest = std::min(Weakest, Joint.Is);
   }
   Rankings.erase("");
   Result = std::move(Joint);
-  Result.Is = LoopResult::ProvedIf;
+  Result.Is = Weakest;
   Result.Ranking = join(Rankings, " or ");
   Result.Assumes.assign(Assumes.begin(), Assumes.end());
   return true;
 }
 
+std::string LoopProver::findWrapAround(const Cycle &C) {
+  if (!C.L || none_of(C.L->blocks(), [](const BasicBlock *B) {
+        return any_of(*B, isWideComparison);
+      }))
+    return "";
+  Scope Within;
+  if (!P.graphOf(*C.F).Unsupported)
+    Within.Reach = Scope::Context;
+  // Without this, a bound in memory would not count as one.
+  Within.TrustsTypes = true;
+  const std::string Condition =
+      excludeWrapAround(*slice(C, Within), Z, MaxSliceWork);
+  if (Condition.empty() || Within.Reach == Scope::LoopOnly)
+    return Condition;
+  const std::vector<const CallBase *> Calls = Writes.allCallsOf(*C.F);
+  return !Calls.empty() && Calls.size() <= MaxCallers &&
+                 all_of(Calls,
+                        [&](const CallBase *Call) {
+                          Within.Caller = Call;
+                          return canSliceFrom(*Call, C) &&
+                                 excludeWrapAround(*slice(C, Within), Z,
+                                                   MaxSliceWork)
+                                     .empty();
+                        })
+             ? ""
+             : Condition;
+}
+
 void LoopProver::prove(const Cycle &C, LoopResult &Result) {
   search(C, Result);
-  if (!Result.isProved())
+  if (!Result.isRanked()) {
     Result.Suspicion += rateSurroundings(P, Writes, C);
+  } else if (std::string Condition = findWrapAround(C); !Condition.empty()) {
+    Result.Is = LoopResult::HoldsIf;
+    Result.Assumes.push_back(std::move(Condition));
+  }
 }
 
 void LoopProver::search(const Cycle &C, LoopResult &Result) {

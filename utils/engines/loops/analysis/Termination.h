@@ -6,9 +6,9 @@
 // invariants for them, and searches for a lexicographic ranking function
 // (Ranking.h). Most loops need only the smallest slice.
 //
-// A proof may use standard assumptions, and then names them: links are acyclic, a string
-// is terminated, the input is finite, and the others in docs/termination.md. None restricts
-// the value of an input, such as `length != 0`, because that is what real hangs are made of.
+// A proof may assume things about the machine, and then names them: a string is
+// terminated, the input is finite. If it needs something of the program, such as
+// acyclic links, the result is only LoopResult::HoldsIf. docs/termination.md lists both kinds.
 //
 //===----------------------------------------------------------------------===//
 
@@ -40,7 +40,10 @@ private:
   /// Like attempt(), but then tries to do without Scope::TrustsTypes.
   bool attemptAndMinimize(const Cycle &C, Slice &S, LoopResult &Result,
                           bool Explains);
+  bool canSliceFrom(const llvm::CallBase &Call, const Cycle &C);
   bool proveForEachCaller(const Cycle &C, Scope Within, LoopResult &Result);
+  /// Like excludeWrapAround(), with the help of the callers.
+  std::string findWrapAround(const Cycle &C);
 
   Program &P;
   Effects &Writes;
