@@ -281,6 +281,8 @@ struct Automaton {
   std::string Finds;
   /// `DEFAULT ... PROGRAM`: not a default when single functions are checked.
   bool IsOnlyForPrograms = false;
+  /// `DEFAULT ... THREADS`: a default only for programs that start threads.
+  bool IsOnlyForThreads = false;
   /// `DEFAULT ... RECOVERS`: the other properties are still checked after a
   /// violation.
   bool Recovers = false;

@@ -227,7 +227,8 @@ static bool parseDefault(AutomatonReader &In) {
   In.Current->Finds = unescape(withoutQuotes(In.token().Text));
   In.advance();
   In.Current->IsOnlyForPrograms = In.isWord("PROGRAM");
-  if (In.Current->IsOnlyForPrograms)
+  In.Current->IsOnlyForThreads = In.isWord("THREADS");
+  if (In.Current->IsOnlyForPrograms || In.Current->IsOnlyForThreads)
     In.advance();
   In.Current->Recovers = In.isWord("RECOVERS");
   if (In.Current->Recovers)

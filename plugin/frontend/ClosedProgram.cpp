@@ -6,6 +6,7 @@
 #include "frontend/Units.h"
 #include "passes/entry/ExternalStubs.h"
 #include "passes/entry/InputUsage.h"
+#include "passes/link/Aborts.h"
 #include "passes/link/AllocationFailures.h"
 #include "passes/link/BuiltinAccesses.h"
 #include "passes/link/BuiltinAliases.h"
@@ -115,6 +116,16 @@ void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
   else if (Given.MayFail)
     compat::runOnThread(StackBytes, [&] {
       Program.Redirects = injectReallocFailures(Context, Always.Before);
+    });
+  // Aborting is a fair answer to a failed allocation, and an automaton that names
+  // the function decides for itself.
+  const auto Observes = [&](const std::string &Name) {
+    return mentionsText(Automata, "{" + Name + "(") ||
+           llvm::is_contained(Opts.ShapeChecks, "call:" + Name);
+  };
+  if (!Given.AllMayFail && Observes("__assert_fail") && !Observes("abort"))
+    compat::runOnThread(StackBytes, [&] {
+      redirectAborts(Context, Always.Before, Program.Redirects);
     });
   if (!Given.HasLibrary && Opts.LoopAbstraction == LoopAbstractionKind::None &&
       !llvm::is_contained(Given.Macros, NativeModelsMacro) &&

@@ -4,13 +4,17 @@
 #include "weave/Caveats.h"
 #include "analysis/effects/AddressDependence.h"
 #include "analysis/effects/Literals.h"
+#include "analysis/effects/OrderDependence.h"
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/init/HeapInit.h"
 #include "analysis/races/Races.h"
+#include "analysis/value/WrappingBounds.h"
+#include "output/ProgramFacts.h"
 #include "output/Report.h"
 #include "product/Access.h"
 #include "support/Library.h"
 #include "support/Locations.h"
+#include "support/ModelCode.h"
 #include "support/PerUnit.h"
 #include "weave/OpenUnit.h"
 #include "weave/discharge/AutomatonQueries.h"
@@ -220,6 +224,37 @@ static void reportUncheckedCalls(UnitWeave &Unit, UnitCFAs &CFAs) {
             &ReportBuilder::addUniversalCaveat);
 }
 
+/// Reports where a proof would need a convention of verification tasks.
+static void reportConventions(UnitWeave &Unit, UnitCFAs &CFAs) {
+  ASTContext &Context = Unit.Context;
+  if (Unit.Opts.Report.empty() || Unit.IsOpen ||
+      collectProgramFacts(Context).IsVerificationTask)
+    return;
+  const auto Locate = [&](const Expr *E, const char *Text) {
+    return E ? LocatedReason(Text, E->getExprLoc(), Context) : "";
+  };
+  const CaveatReporter AddCaveat{Unit};
+  AddCaveat([](const Automaton &A) { return !A.Shadows.empty(); },
+            [&] {
+              std::vector<const FunctionDecl *> Functions;
+              for (const Decl *D : findReachableDecls(Context))
+                if (const auto *F = dyn_cast<FunctionDecl>(D);
+                    F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
+                  Functions.push_back(F);
+              return Locate(
+                  findWrappingBound(Functions, Unit.Known),
+                  "the bound of this loop may have wrapped around below zero");
+            },
+            &ReportBuilder::addUniversalCaveat, /*IsGap=*/false);
+  AddCaveat([](const Automaton &) { return true; },
+            [&] {
+              return Locate(findOrderDependence(CFAs),
+                            "the result may depend on the order in which these "
+                            "operands are evaluated");
+            },
+            &ReportBuilder::addUniversalCaveat, /*IsGap=*/false);
+}
+
 void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   for (const DeclRefExpr *Use : Unit.Opts.Unmodeled)
     Unit.Gaps.push_back({Use->getLocation(),
@@ -281,6 +316,7 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   AddCaveat(
       NeedsEngine, [&] { return findAddressBitsCaveat(CFAs, Unit.Opts); },
       &ReportBuilder::addCaveat, /*IsGap=*/false);
+  reportConventions(Unit, CFAs);
   AddCaveat([](const Automaton &) { return true; },
             [&] { return findUnsupportedConstruct(Context); },
             &ReportBuilder::addUniversalCaveat, /*IsGap=*/false);

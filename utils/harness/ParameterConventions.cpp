@@ -90,8 +90,6 @@ llvm::json::Object describeParameterConventions(const FunctionDecl &F,
       if (Bound ? Length == Bound : suggestsLength(*Length))
         Admissible.push_back(
             capacityCondition(Length->getName() + " <= ", Name));
-    if (Bound && !P->getType()->getPointeeType()->isRecordType())
-      Admissible.push_back(Bound->getNameAsString() + NonNegativeRelation);
   }
   return llvm::json::Object{{"bounded", std::move(Bounded)},
                             {"admissible", std::move(Admissible)}};

@@ -378,7 +378,9 @@ void printAutomaton(raw_ostream &OS, const Automaton &A) {
     OS << "PROPERTY " << quoted(A.Property) << '\n';
   if (A.Rank)
     OS << "DEFAULT " << A.Rank << ' ' << quoted(A.Finds)
-       << (A.IsOnlyForPrograms ? " PROGRAM" : "")
+       << (A.IsOnlyForPrograms  ? " PROGRAM"
+           : A.IsOnlyForThreads ? " THREADS"
+                                : "")
        << (A.Recovers ? " RECOVERS\n" : "\n");
   for (const std::string &Native : A.Native)
     OS << "NATIVE " << quoted(Native) << '\n';

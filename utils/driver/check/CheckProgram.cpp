@@ -100,6 +100,8 @@ private:
   bool isJoint() const { return !Request.checksDefaults(); }
   /// Creates the goals. Returns false after reporting an error.
   bool addGoals();
+  /// Creates the default goals that are, or are not, only for programs with threads.
+  void addDefaultGoals(bool ForThreads);
   /// Decides the goals within the time limit.
   int decideGoals();
   /// Runs one query on the properties in Current, releasing \p Held meanwhile.
@@ -265,8 +267,11 @@ int Checker::runQuery(CheckOptions &Options, Limits Within, Guard &Held) {
   Held.lock();
   if (Status)
     return Status;
-  if (std::exchange(IsFirst, false))
+  if (std::exchange(IsFirst, false)) {
     First = P;
+    if (!isJoint() && First.T.Facts.HasThreads)
+      addDefaultGoals(/*ForThreads=*/true);
+  }
   // Engines that analyze the uninstrumented source check all properties at
   // once. Do not run them again, unless a violation interrupted them.
   if (V.S != IsFalse || !V.Proofs.empty())
@@ -419,15 +424,21 @@ void Checker::annotate(const BugSearchSummary &Search) {
   }
 }
 
+void Checker::addDefaultGoals(bool ForThreads) {
+  for (DefaultProperty &P : defaultProperties(Request.hasEntry())) {
+    if (P.IsOnlyForThreads != ForThreads)
+      continue;
+    Goal &G = Goals.emplace_back();
+    G.Requested = {{P.Name}};
+    G.Names = {G.V.Property = P.Name};
+    G.Of = std::move(P);
+  }
+}
+
 bool Checker::addGoals() {
   CheckRequest All = Request;
   if (!isJoint()) {
-    for (DefaultProperty &P : defaultProperties(Request.hasEntry())) {
-      Goal &G = Goals.emplace_back();
-      G.Requested = {{P.Name}};
-      G.Names = {G.V.Property = P.Name};
-      G.Of = std::move(P);
-    }
+    addDefaultGoals(/*ForThreads=*/false);
     W.StopIfNoViolation = true;
     // Continue past operations that cannot be instrumented.
     if (Request.pluginArg("skip").empty())
@@ -478,8 +489,9 @@ int Checker::decideGoals() {
   StopSearch = true;
   annotate(Search.valid() ? Search.get() : BugSearchSummary());
   // A run that starts with an open property repeats the cross-check, but none
-  // repeats the test for vacuous proofs.
-  if (!Status && (!isJoint() || Goals[0].V.S == IsTrue) &&
+  // repeats the test for vacuous proofs, or finds out that there are threads.
+  if (!Status &&
+      (isJoint() ? Goals[0].V.S == IsTrue : !First.T.Facts.HasThreads) &&
       !(IsCutShort && (isAllDone() || First.T.Facts.HasAssumptions)))
     Cache->save();
   return HasWriteError ? IsError : Status;

@@ -30,6 +30,8 @@ static int list() {
       outs() << ", " << P.Name;
     else
       outs() << "\n  " << left_justify(P.Finds, 24) << ' ' << P.Name;
+    if (P.IsOnlyForThreads)
+      outs() << " (in programs with threads)";
     Last = P.Finds;
   }
   outs() << '\n';

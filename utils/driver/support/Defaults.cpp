@@ -38,9 +38,9 @@ std::vector<DefaultProperty> defaultProperties(bool ForFunction) {
             P.Faults.push_back(Fault.str());
       // Ignore the DEFAULT declarations of included files.
       if (A.Rank && A.NameRange.Buffer == 0 &&
-          !(ForFunction && A.IsOnlyForPrograms))
-        std::tie(P.Rank, P.Finds, P.Recovers) =
-            std::tie(A.Rank, A.Finds, A.Recovers);
+          !(ForFunction && (A.IsOnlyForPrograms || A.IsOnlyForThreads)))
+        std::tie(P.Rank, P.Finds, P.Recovers, P.IsOnlyForThreads) =
+            std::tie(A.Rank, A.Finds, A.Recovers, A.IsOnlyForThreads);
     }
     if (P.Rank)
       Found.push_back(std::move(P));
@@ -64,7 +64,8 @@ std::string describeFunctionProofs(bool ForDefaults) {
   const std::vector<DefaultProperty> Checked =
       defaultProperties(/*ForFunction=*/true);
   for (const DefaultProperty &P : defaultProperties())
-    if (ForDefaults && !is_contained(Unchecked, P.Finds) &&
+    if (ForDefaults && !P.IsOnlyForThreads &&
+        !is_contained(Unchecked, P.Finds) &&
         none_of(Checked, [&](const DefaultProperty &Each) {
           return Each.Name == P.Name;
         }))

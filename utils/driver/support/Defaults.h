@@ -21,6 +21,7 @@ struct DefaultProperty {
   /// Execution continues normally after a violation, which therefore must not
   /// hide later ones.
   bool Recovers = false;
+  bool IsOnlyForThreads = false;
   std::vector<std::string> Faults; ///< The words of its `NATIVE "clang ..."`.
 };
 

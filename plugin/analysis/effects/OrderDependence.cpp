@@ -1,0 +1,265 @@
+//===- OrderDependence.cpp - Operands whose order matters -----------------===//
+// SPDX-License-Identifier: Apache-2.0
+
+#include "analysis/effects/OrderDependence.h"
+#include "analysis/effects/LibraryCalls.h"
+#include "analysis/effects/PointsTo.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "support/ast/Children.h"
+#include "support/ast/LValue.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// Objects, by the member through which they are accessed, or by null.
+using Accesses = std::map<const FieldDecl *, PointsTo::Objects>;
+
+struct Footprint {
+  Accesses Reads, Writes;
+  /// The library functions whose hidden state changes.
+  llvm::SmallPtrSet<const FunctionDecl *, 2> Stateful;
+
+  void join(const Footprint &Other) {
+    for (const auto &[Member, Objects] : Other.Reads)
+      Reads[Member] |= Objects;
+    for (const auto &[Member, Objects] : Other.Writes)
+      Writes[Member] |= Objects;
+    Stateful.insert(Other.Stateful.begin(), Other.Stateful.end());
+  }
+};
+
+bool areDisjoint(const FieldDecl *A, const FieldDecl *B) {
+  return A && B && A != B && A->getParent() == B->getParent() &&
+         !A->getParent()->isUnion();
+}
+
+const FieldDecl *innermostMember(const Expr *LValue) {
+  const Selection Part = selectionOf(LValue);
+  return Part.Field || !Part.Whole ? Part.Field : innermostMember(Part.Whole);
+}
+
+bool hasUnsequencedOperands(const Stmt &S) {
+  const auto *B = dyn_cast<BinaryOperator>(&S);
+  return B ? !B->isLogicalOp() && !B->isCommaOp()
+           : isa<CallExpr, ArraySubscriptExpr, AtomicExpr>(S);
+}
+
+/// Returns true for `i = i++`.
+bool modifiesTwice(const Stmt &S) {
+  const auto *B = dyn_cast<BinaryOperator>(&S);
+  const VarDecl *V =
+      B && B->isAssignmentOp() ? namedVariable(B->getLHS()) : nullptr;
+  const auto Modifies = [&](const Stmt *Each) {
+    return isa<UnaryOperator>(Each) && targetOf(Each) &&
+           namedVariable(targetOf(Each)) == V;
+  };
+  return V && !isa<CallExpr, StmtExpr>(B->getRHS()->IgnoreParenCasts()) &&
+         anyIn(B->getRHS(), Modifies);
+}
+
+/// Finds the local pointers that only ever hold a block which their own
+/// activation has allocated.
+class NewBlocks {
+public:
+  bool holdsOne(const Expr *Pointer) {
+    Pointer = Pointer->IgnoreParenCasts();
+    if (const auto *Call = dyn_cast<CallExpr>(Pointer))
+      return Call->getDirectCallee() && allocates(*Call->getDirectCallee());
+    const VarDecl *V = namedVariable(Pointer);
+    if (!V || !V->hasLocalStorage() || isa<ParmVarDecl>(V) ||
+        !V->getType()->isPointerType())
+      return isa<IntegerLiteral>(Pointer);
+    if (const auto [Old, IsNew] = Known.try_emplace(V, false); !IsNew)
+      return Old->second;
+    const bool Holds =
+        (!V->hasInit() || holdsOne(V->getInit())) &&
+        !anyIn(cast<Decl>(V->getDeclContext())->getBody(), [&](const Stmt *S) {
+          const auto *B = dyn_cast<BinaryOperator>(S);
+          return (addressedBy(*S) && variableOf(addressedBy(*S)) == V) ||
+                 (B && B->getOpcode() == BO_Assign &&
+                  namedVariable(B->getLHS()) == V && !holdsOne(B->getRHS()));
+        });
+    return Known[V] = Holds;
+  }
+
+private:
+  bool allocates(const FunctionDecl &F) {
+    if (!hasOwnBody(F))
+      return externalOf(F) == External::Allocates;
+    if (const auto [Old, IsNew] = Known.try_emplace(&F, false); !IsNew)
+      return Old->second;
+    const bool Allocates = !anyIn(F.getBody(), [&](const Stmt *S) {
+      const auto *Return = dyn_cast<ReturnStmt>(S);
+      return Return &&
+             !(Return->getRetValue() && holdsOne(Return->getRetValue()));
+    });
+    return Known[&F] = Allocates;
+  }
+
+  llvm::DenseMap<const Decl *, bool> Known;
+};
+
+class OrderChecker {
+public:
+  explicit OrderChecker(UnitCFAs &Unit)
+      : Unit(Unit), Graph(CallGraph::get(Unit)), Pointers(Unit) {}
+
+  const Expr *run() {
+    std::vector<CallGraph::Node> Roots = {Graph.externalNode()};
+    for (unsigned I = 0; I < Graph.numFunctions(); ++I)
+      if (Unit.Functions[I].Decl->isMain())
+        Roots.push_back(I);
+    const llvm::BitVector Reached = Graph.reachableFrom(Roots);
+    const auto Counts = [&](unsigned I) {
+      return Reached.test(I) && !isModelCode(*Unit.Functions[I].Decl);
+    };
+    std::vector<Footprint> Own(Graph.numFunctions());
+    for (unsigned I = 0; I < Own.size(); ++I)
+      if (Counts(I))
+        forEachIn(Unit.Functions[I].Decl->getBody(), [&](const Stmt *S) {
+          addOwn(*S, /*ForCaller=*/true, Own[I]);
+        });
+    ByComponent = Graph.summarize(Own);
+    for (Current = 0; Current < Own.size() && !Found; ++Current)
+      if (Counts(Current))
+        check(Unit.Functions[Current].Decl->getBody());
+    return Found;
+  }
+
+private:
+  /// Without points-to sets, Unknown stands for all that a pointer may reach.
+  bool isPrecise() const { return Pointers.Problem.empty(); }
+
+  void addPlace(const Expr *LValue, bool ForCaller, Accesses &To) {
+    const VarDecl *V = variableOf(LValue);
+    const Expr *Pointer = rootOf(LValue).Pointer;
+    if (V ? ForCaller && V->hasLocalStorage()
+          : !Pointer || (ForCaller && Blocks.holdsOne(Pointer)))
+      return;
+    PointsTo::Objects &Objects = To[innermostMember(LValue)];
+    if (V)
+      Objects.set(Pointers.objectOf(V));
+    else if (isPrecise())
+      Objects |= Pointers.places(LValue);
+    if (!isPrecise() && (!V || Unit.isAddressTaken(V->getCanonicalDecl())))
+      Objects.set(PointsTo::Unknown);
+  }
+
+  void addTargets(const Expr *Pointer, bool ForCaller, Accesses &To) {
+    if (const Expr *Object =
+            addressedBy(*Pointer->IgnoreParenNoopCasts(Unit.Context)))
+      addPlace(Object, ForCaller, To);
+    else if (!Pointer->getType()->isPointerType() ||
+             (ForCaller && Blocks.holdsOne(Pointer)))
+      return;
+    else if (isPrecise())
+      To[nullptr] |= Pointers.targets(Pointer);
+    else
+      To[nullptr].set(PointsTo::Unknown);
+  }
+
+  void addLibraryCall(const CallExpr &Call, const FunctionDecl &F,
+                      bool ForCaller, Footprint &To) {
+    const External Effect = externalOf(F);
+    const bool OnlyReads = llvm::is_contained(
+        ArrayRef<External>{External::Pure, External::Output, External::Fresh,
+                           External::NoReturn, External::Allocates},
+        Effect);
+    for (const Expr *Argument : Call.arguments()) {
+      const QualType Target = Argument->getType()->getPointeeType();
+      if (!Target.isNull())
+        addTargets(Argument, ForCaller,
+                   OnlyReads || Target.isConstQualified() ? To.Reads
+                                                          : To.Writes);
+    }
+    if (Effect == External::Stateful && F.getIdentifier() &&
+        isKnown(F.getName()) && !reportsEndOfFile(Call))
+      To.Stateful.insert(F.getCanonicalDecl());
+  }
+
+  /// Adds the accesses of \p S itself, without those of its children and callees.
+  void addOwn(const Stmt &S, bool ForCaller, Footprint &To) {
+    if (const auto *Load = dyn_cast<CastExpr>(&S);
+        Load && Load->getCastKind() == CK_LValueToRValue) {
+      addPlace(Load->getSubExpr(), ForCaller, To.Reads);
+    } else if (const Expr *Target = targetOf(&S)) {
+      addPlace(Target, ForCaller, To.Writes);
+    } else if (const auto *Next = dyn_cast<VAArgExpr>(&S)) {
+      addTargets(Next->getSubExpr(), ForCaller, To.Writes);
+    } else if (const auto *Atomic = dyn_cast<AtomicExpr>(&S)) {
+      addTargets(Atomic->getPtr(), ForCaller, To.Writes);
+    } else if (const auto *Call = dyn_cast<CallExpr>(&S)) {
+      if (const FunctionDecl *F = Call->getDirectCallee(); F && !hasOwnBody(*F))
+        addLibraryCall(*Call, *F, ForCaller, To);
+    }
+  }
+
+  /// Returns true if \p O is a variable of a function that cannot be active
+  /// before the current one calls it.
+  bool belongsToCallee(PointsTo::Object O) const {
+    const VarDecl *V = Pointers.variable(O);
+    const auto *F = V && V->hasLocalStorage()
+                        ? dyn_cast<FunctionDecl>(V->getDeclContext())
+                        : nullptr;
+    return F &&
+           Graph.componentOf(Graph.nodeOf(*F)) < Graph.componentOf(Current);
+  }
+
+  bool overlap(const Accesses &A, const Accesses &B) const {
+    for (const auto &[OneMember, One] : A)
+      for (const auto &[OtherMember, Other] : B)
+        if (!areDisjoint(OneMember, OtherMember) && One.intersects(Other))
+          for (const PointsTo::Object O : One &Other)
+            if (!belongsToCallee(O))
+              return true;
+    return false;
+  }
+
+  bool conflict(const Footprint &A, const Footprint &B) const {
+    return overlap(A.Writes, B.Reads) || overlap(A.Reads, B.Writes) ||
+           overlap(A.Writes, B.Writes) ||
+           llvm::any_of(A.Stateful,
+                        [&](auto *F) { return B.Stateful.count(F); });
+  }
+
+  /// Returns the footprint of \p S, and sets Found if a part of it depends on the order.
+  Footprint check(const Stmt *S) {
+    Footprint All;
+    if (!S || Found || isa<UnaryExprOrTypeTraitExpr>(S))
+      return All;
+    if (const auto *Generic = dyn_cast<GenericSelectionExpr>(S))
+      return check(Generic->getResultExpr());
+    forEachChild(S, [&](const Stmt *Child) {
+      const Footprint Own = check(Child);
+      if (!Found && hasUnsequencedOperands(*S) && conflict(All, Own))
+        Found = cast<Expr>(S);
+      All.join(Own);
+      return true;
+    });
+    if (!Found && modifiesTwice(*S))
+      Found = cast<Expr>(S);
+    addOwn(*S, /*ForCaller=*/false, All);
+    if (const auto *Call = dyn_cast<CallExpr>(S))
+      All.join(ByComponent[Graph.componentOf(Graph.nodeOf(*Call))]);
+    return All;
+  }
+
+  UnitCFAs &Unit;
+  const CallGraph &Graph;
+  PointsTo Pointers;
+  NewBlocks Blocks;
+  std::vector<Footprint> ByComponent;
+  unsigned Current = 0; ///< The function that is being checked.
+  const Expr *Found = nullptr;
+};
+
+} // namespace
+
+const Expr *findOrderDependence(UnitCFAs &Unit) {
+  return OrderChecker(Unit).run();
+}
+
+} // namespace transver

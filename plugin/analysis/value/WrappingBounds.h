@@ -1,0 +1,30 @@
+//===- WrappingBounds.h - Loop bounds that may have wrapped -----*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
+//
+// `for (size_t i = 0; i < n - 1; i++)` ends, but for n == 0 only after 2^64
+// iterations. A prover of termination does not tell that from a short loop.
+//
+// This analysis finds the unsigned bounds of 32 or more bits that may be a
+// negative number in disguise: a difference, or a converted signed value, also
+// through local variables and parameters. Intervals rule that out, and so does
+// the condition `i < n` of an enclosing loop for `n - i - 1`. It does not follow
+// a value through memory, the result of a call or a difference of pointers. The loop prover has its own,
+// relational test (engines/loops/analysis/WrapAround.h).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_ANALYSIS_VALUE_WRAPPINGBOUNDS_H
+#define TRANSVER_ANALYSIS_VALUE_WRAPPINGBOUNDS_H
+
+#include "support/Fits.h"
+
+namespace transver {
+
+/// Returns such a bound of a loop in \p Functions, or null. \p Known may be null.
+const clang::Expr *
+findWrappingBound(llvm::ArrayRef<const clang::FunctionDecl *> Functions,
+                  const KnownValues *Known);
+
+} // namespace transver
+
+#endif

@@ -1,0 +1,56 @@
+//===- Aborts.cpp - abort() as a failed assertion -------------------------===//
+// SPDX-License-Identifier: Apache-2.0
+
+#include "passes/link/Aborts.h"
+#include "passes/link/Added.h"
+#include "support/Compat.h"
+#include "support/Library.h"
+#include "support/ast/Children.h"
+#include "clang/Basic/Builtins.h"
+
+using namespace clang;
+
+namespace transver {
+
+static bool callsAbort(const CallExpr &Call) {
+  const FunctionDecl *F = Call.getDirectCallee();
+  return F && !F->hasBody() && !Call.getNumArgs() && F->getIdentifier() &&
+         (F->getName() == "abort" ||
+          F->getBuiltinID() == Builtin::BI__builtin_abort) &&
+         isa<DeclRefExpr>(Call.getCallee()->IgnoreParenImpCasts());
+}
+
+void redirectAborts(ASTContext &Context, std::string &Functions,
+                    CallRedirects &Redirects) {
+  std::vector<SourceLocation> Calls;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!F || !F->getIdentifier())
+      continue;
+    if (F->isReferenced() && compat::startsWith(F->getName(), "__VERIFIER_"))
+      return;
+    if (F->doesThisDeclarationHaveABody() && !isVerifierIntrinsic(*F) &&
+        !has(F->getName(), Trait::Assumes))
+      forEachIn(F->getBody(), [&](const Stmt *S) {
+        if (const auto *Call = dyn_cast<CallExpr>(S); Call && callsAbort(*Call))
+          Calls.push_back(
+              Call->getCallee()->IgnoreParenImpCasts()->getBeginLoc());
+      });
+  }
+  for (const SourceLocation At : Calls) {
+    const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(At);
+    const std::string Name =
+        "__model_abort_" + std::to_string(Redirects.size() + 1);
+    Functions +=
+        c::statements(
+            "# $0 $1\n__attribute__((noreturn)) static void $2(void) { "
+            "extern __attribute__((noreturn)) void __assert_fail(const char *, "
+            "const char *, unsigned, const char *); "
+            "__assert_fail(\"abort() is not reached\", $1, $0, \"\"); }\n",
+            Place.getLine(), c::literal(Place.getFilename()), Name)
+            .str();
+    Redirects.emplace_back(At, Name);
+  }
+}
+
+} // namespace transver
