@@ -8,6 +8,7 @@
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/init/HeapInit.h"
 #include "analysis/races/Races.h"
+#include "analysis/value/IntervalAnalysis.h"
 #include "analysis/value/WrappingBounds.h"
 #include "output/ProgramFacts.h"
 #include "output/Report.h"
@@ -241,8 +242,15 @@ static void reportConventions(UnitWeave &Unit, UnitCFAs &CFAs) {
                 if (const auto *F = dyn_cast<FunctionDecl>(D);
                     F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
                   Functions.push_back(F);
+              const Expr *Bound = findWrappingBound(Functions, Unit.Known);
+              // Intervals are needed here even if they may discharge no check.
+              if (Bound && !Unit.Known) {
+                const KnownValues Known =
+                    analyzeValues(CFAs, KnownCallers::StaticOnly, nullptr);
+                Bound = findWrappingBound(Functions, &Known);
+              }
               return Locate(
-                  findWrappingBound(Functions, Unit.Known),
+                  Bound,
                   "the bound of this loop may have wrapped around below zero");
             },
             &ReportBuilder::addUniversalCaveat, /*IsGap=*/false);

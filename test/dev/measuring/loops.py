@@ -69,7 +69,7 @@ def measure(tools, folder, work):
                      for function in functions for loop in function.get("loops", []) if loop["kind"] == "loop"}.values())
     units = checked_units(folder, functions)
     bounded, unbounded = map(sum, zip(*in_parallel(lambda unit: scalar_evolution(tools, unit), units)))
-    return dict(loops=len(verdicts), outright=verdicts.count("proved"), proved=sum(word.startswith("proved") for word in verdicts),
+    return dict(loops=len(verdicts), proved=sum(word.startswith("proved") for word in verdicts), conditional=verdicts.count("holds-if"),
                 bounded=bounded, ir_loops=bounded + unbounded, check=seconds,
                 build=time_build(units, "gcc", "-O2", "-c", "-o", os.devnull),
                 parse=time_build(units, tools.clang, "-fsyntax-only"),
@@ -78,7 +78,7 @@ def measure(tools, folder, work):
 
 def print_row(name, row):
     shares = [f"{100 * row[part] / max(1, row[whole]):.0f} %"
-              for part, whole in (("proved", "loops"), ("outright", "loops"), ("bounded", "ir_loops"))]
+              for part, whole in (("proved", "loops"), ("conditional", "loops"), ("bounded", "ir_loops"))]
     print(f"| {name} | {row['loops']:,} | {' | '.join(shares)} | {row['check'] / row['build']:.1f} | "
           f"{row['plugin'] / row['parse']:.1f} |", flush=True)
 
@@ -89,7 +89,7 @@ def main():
     args = parser.parse_args()
     tools = harness.Tools(args.build)
     os.environ.pop("TRANSVER_VERIFY")
-    print("| Project | Loops | Proved | Without an assumption | ScalarEvolution | Time / `gcc -O2` | Plugin / `-fsyntax-only` |")
+    print("| Project | Loops | Proved | Conditional | ScalarEvolution | Time / `gcc -O2` | Plugin / `-fsyntax-only` |")
     print("|---|" + "---:|" * 6)
     rows = []
     for folder in args.folders:
