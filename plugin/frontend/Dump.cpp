@@ -22,10 +22,7 @@ namespace {
 
 void dumpIntervals(raw_ostream &OS, ASTContext &Unit) {
   UnitCFAs CFAs(Unit);
-  analyzeValues(CFAs,
-                CFAs.isWholeProgram() ? KnownCallers::All
-                                      : KnownCallers::StaticOnly,
-                /*Sample=*/nullptr, &OS);
+  analyzeValues(CFAs, KnownCallers::All, &OS);
 }
 
 /// The analyses that can print their states. Add a row for a new one.

@@ -37,8 +37,7 @@ private:
       return;
     UnitCFAs CFAs(Context);
     const TerminatingLoops Proved = findTerminatingLoops(
-        Context,
-        analyzeValues(CFAs, KnownCallers::StaticOnly, /*Sample=*/nullptr));
+        Context, analyzeValues(CFAs, KnownCallers::StaticOnly));
     for (const Stmt *Loop : Loops) {
       const auto Found = Proved.find(Loop);
       if (Found == Proved.end())

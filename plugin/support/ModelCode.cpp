@@ -42,6 +42,10 @@ bool isModelCode(const VarDecl &V) {
   return !modelFileOf(Definition ? *Definition : V).empty();
 }
 
+bool isHarnessMain(const FunctionDecl &F) {
+  return F.isMain() && isModelCode(F);
+}
+
 bool isContract(const FunctionDecl &F) {
   return llvm::is_contained(ContractFiles, modelFileOf(F).split('/').second);
 }

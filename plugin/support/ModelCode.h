@@ -48,6 +48,9 @@ std::string nameInModel(const clang::FunctionDecl &F);
 /// Returns true if F is a library model, or the program's own definition of
 /// __VERIFIER_assume.
 bool isModelCode(const clang::FunctionDecl &F);
+/// Returns true if F is the `main` of a harness that was generated to check a
+/// single function. Its own operations are not checked.
+bool isHarnessMain(const clang::FunctionDecl &F);
 /// Returns true if E is part of a library model.
 bool isInLibraryModel(const clang::Expr &E, const clang::ASTContext &Context);
 /// The files of utils/models/contracts.

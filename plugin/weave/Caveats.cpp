@@ -235,28 +235,24 @@ static void reportConventions(UnitWeave &Unit, UnitCFAs &CFAs) {
     return E ? LocatedReason(Text, E->getExprLoc(), Context) : "";
   };
   const CaveatReporter AddCaveat{Unit};
-  AddCaveat(
-      [](const Automaton &A) { return !A.Shadows.empty(); },
-      [&] {
-        std::vector<const FunctionDecl *> Functions;
-        for (const Decl *D : findReachableDecls(Context))
-          if (const auto *F = dyn_cast<FunctionDecl>(D);
-              F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
-            Functions.push_back(F);
-        const Expr *Bound = findWrappingBound(Functions, Unit.Known);
-        // Intervals are needed here even if they may discharge no check.
-        if (Bound && !Unit.Known) {
-          const KnownValues Known =
-              analyzeValues(CFAs,
-                            CFAs.isWholeProgram() ? KnownCallers::All
-                                                  : KnownCallers::StaticOnly,
-                            nullptr);
-          Bound = findWrappingBound(Functions, &Known);
-        }
-        return Locate(
-            Bound, "the bound of this loop may have wrapped around below zero");
-      },
-      &ReportBuilder::addUniversalCaveat, /*IsGap=*/false);
+  AddCaveat([](const Automaton &A) { return !A.Shadows.empty(); },
+            [&] {
+              std::vector<const FunctionDecl *> Functions;
+              for (const Decl *D : findReachableDecls(Context))
+                if (const auto *F = dyn_cast<FunctionDecl>(D);
+                    F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
+                  Functions.push_back(F);
+              const Expr *Bound = findWrappingBound(Functions, Unit.Known);
+              // Intervals are needed here even if they may discharge no check.
+              if (Bound && !Unit.Known) {
+                const KnownValues Known = analyzeValues(CFAs);
+                Bound = findWrappingBound(Functions, &Known);
+              }
+              return Locate(
+                  Bound,
+                  "the bound of this loop may have wrapped around below zero");
+            },
+            &ReportBuilder::addUniversalCaveat, /*IsGap=*/false);
   AddCaveat([](const Automaton &) { return true; },
             [&] {
               return Locate(findOrderDependence(CFAs),

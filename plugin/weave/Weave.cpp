@@ -51,29 +51,6 @@ Ghosts makeGhosts(const Automaton &A, Names &Fresh) {
   return G;
 }
 
-/// Returns true if \p F is the `main` of a harness that was generated to check
-/// a single function. The operations of that `main` itself are assumed to be
-/// correct and are not checked.
-bool isHarnessMain(const FunctionDecl &F) {
-  return F.isMain() && isModelCode(F);
-}
-
-/// Returns the `main` function of a generated harness if the harness is marked
-/// as covering only a sample of the possible inputs, and null otherwise.
-const FunctionDecl *findSamplingHarness(const UnitCFAs &CFAs) {
-  const SourceManager &SM = CFAs.Context.getSourceManager();
-  for (const UnitCFAs::Function &F : CFAs.Functions)
-    if (isHarnessMain(*F.Decl))
-      for (const Stmt *S : F.Decl->getBody()->children()) {
-        const PresumedLoc Place = SM.getPresumedLoc(S->getBeginLoc());
-        if (Place.isValid() &&
-            compat::startsWith(Place.getFilename(),
-                               std::string(ModelPrefix) + "!"))
-          return F.Decl;
-      }
-  return nullptr;
-}
-
 /// Appends to \p Observations the instances of the automata in \p Woven.
 /// Normally an automaton has one instance. An automaton declared FOR EACH
 /// ALLOCATION has one per allocation call, named after the location of the
@@ -511,10 +488,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     allowOtherUnits(CFAs, Given);
   KnownValues Known;
   if (Opts.UsesValueAnalysis)
-    Known = analyzeValues(CFAs,
-                          CFAs.isWholeProgram() ? KnownCallers::All
-                                                : KnownCallers::StaticOnly,
-                          findSamplingHarness(CFAs));
+    Known = analyzeValues(CFAs);
   std::optional<InferredFacts> Inferred;
   if (IsAudit)
     Inferred.emplace(CFAs);

@@ -507,9 +507,27 @@ void UnitIntervals::recordFunctions(ArrayRef<const FunctionDecl *> Order,
 
 } // namespace
 
+/// Returns the `main` function of a generated harness if the harness is marked
+/// as covering only a sample of the possible inputs, and null otherwise.
+static const FunctionDecl *findSamplingHarness(const UnitCFAs &CFAs) {
+  const SourceManager &SM = CFAs.Context.getSourceManager();
+  for (const UnitCFAs::Function &F : CFAs.Functions)
+    if (isHarnessMain(*F.Decl))
+      for (const Stmt *S : F.Decl->getBody()->children()) {
+        const PresumedLoc Place = SM.getPresumedLoc(S->getBeginLoc());
+        if (Place.isValid() &&
+            compat::startsWith(Place.getFilename(),
+                               std::string(ModelPrefix) + "!"))
+          return F.Decl;
+      }
+  return nullptr;
+}
+
 KnownValues analyzeValues(UnitCFAs &Unit, KnownCallers Callers,
-                          const FunctionDecl *Sample, raw_ostream *Dump) {
-  return UnitIntervals(Unit, Callers).run(Sample, Dump);
+                          raw_ostream *Dump) {
+  return UnitIntervals(Unit, Unit.isWholeProgram() ? Callers
+                                                   : KnownCallers::StaticOnly)
+      .run(findSamplingHarness(Unit), Dump);
 }
 
 } // namespace transver

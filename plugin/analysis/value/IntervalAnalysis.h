@@ -35,12 +35,12 @@ class UnitCFAs;
 /// translation unit: only the static ones, or all of them.
 enum class KnownCallers { StaticOnly, All };
 
-/// Runs the analysis on all functions of \p Unit. \p
-/// Sample, if not null, is a harness function that passes only some of the
-/// possible arguments, so its callees are analyzed for arbitrary arguments.
+/// Runs the analysis on all functions of \p Unit. KnownCallers::All applies only
+/// to a whole program. The callees of a harness that passes only some of the
+/// possible arguments are analyzed for all of them.
 /// Prints the states to \p Dump unless that is null.
-KnownValues analyzeValues(UnitCFAs &Unit, KnownCallers Callers,
-                          const clang::FunctionDecl *Sample,
+KnownValues analyzeValues(UnitCFAs &Unit,
+                          KnownCallers Callers = KnownCallers::All,
                           llvm::raw_ostream *Dump = nullptr);
 
 } // namespace transver

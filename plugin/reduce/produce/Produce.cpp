@@ -314,10 +314,7 @@ void EdgeMarks::findDifferences(const Outline &Base, const Outline &Own,
 
 /// Marks the edges that no execution takes according to the interval analysis.
 void EdgeMarks::findInfeasible() {
-  const KnownValues Known = analyzeValues(
-      Unit,
-      Unit.isWholeProgram() ? KnownCallers::All : KnownCallers::StaticOnly,
-      nullptr);
+  const KnownValues Known = analyzeValues(Unit);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
     // A library model also counts as unreachable if its calls are merely safe.

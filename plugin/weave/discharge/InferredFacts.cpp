@@ -18,11 +18,7 @@ using namespace clang;
 namespace transver {
 
 InferredFacts::InferredFacts(UnitCFAs &Unit)
-    : Context(Unit.Context),
-      Known(analyzeValues(Unit,
-                          Unit.isWholeProgram() ? KnownCallers::All
-                                                : KnownCallers::StaticOnly,
-                          nullptr)),
+    : Context(Unit.Context), Known(analyzeValues(Unit)),
       Loops(findTerminatingLoops(Context, Known)) {
   ArePointersAligned = Unit.isWholeProgram() && !findMisalignedPointer(Context);
   const SanitizerSet Enabled = Context.getLangOpts().Sanitize;
