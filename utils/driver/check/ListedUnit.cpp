@@ -118,4 +118,12 @@ std::vector<std::string> filesOfProgram(const ListedUnit &First,
   return Files;
 }
 
+Compilation withBuildsOf(const ListedUnit &First,
+                         ArrayRef<const ListedUnit *> Others) {
+  Compilation Source = First.Source;
+  for (const ListedUnit *U : Others)
+    append_range(Source.Build, U->Source.Build);
+  return Source;
+}
+
 } // namespace transver

@@ -78,6 +78,10 @@ std::vector<std::string>
 filesOfProgram(const ListedUnit &First,
                llvm::ArrayRef<const ListedUnit *> Others, llvm::StringRef Dir);
 
+/// Returns the source of \p First, with the build's commands for \p Others too.
+Compilation withBuildsOf(const ListedUnit &First,
+                         llvm::ArrayRef<const ListedUnit *> Others);
+
 } // namespace transver
 
 #endif

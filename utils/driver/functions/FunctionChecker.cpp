@@ -241,6 +241,8 @@ bool FunctionChecker::run(MutableArrayRef<CheckedFunction> All) {
       return;
     if (Code.HandsOverPointer && F.Listed->get("conventions"))
       withdrawMemoryProofs(New);
+    for (PropertyResult &R : New.Properties)
+      withdrawIfBuildDiffers(withBuildsOf(*F.Unit, F.Others), R);
     F.Properties = std::move(New.Properties);
     F.Sites = std::move(New.Sites);
     F.Ignored = std::move(New.Ignored);

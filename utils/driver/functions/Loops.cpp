@@ -3,7 +3,9 @@
 
 #include "driver/functions/Loops.h"
 #include "driver/functions/Bitcode.h"
+#include "driver/functions/Linkage.h"
 #include "driver/program/SourceCache.h"
+#include "driver/project/SameProgram.h"
 #include "driver/report/LoopReport.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
@@ -179,6 +181,18 @@ static PropertyResult resultOf(const CheckRequest &Request,
   return R;
 }
 
+/// Withdraws all that \p T has proved, because of \p At.
+static void withdrawProofs(FunctionTermination &T, const BuildDifference &At) {
+  if (!T.Obstacle)
+    T.Obstacle = {At.File, At.Line, 0, At.Text};
+  for (LoopResult &L : T.Loops)
+    if (L.isRanked()) {
+      L.Is = LoopResult::Unknown;
+      L.Where.Text = Remark({At.File, "", At.Line}, 0, At.Text).str();
+      L.Assumes.clear();
+    }
+}
+
 /// Sets the Loops and ByLoops of the affected functions in \p All.
 static bool analyzeLoops(const CheckRequest &Request,
                          const std::deque<ListedUnit> &Units,
@@ -189,15 +203,30 @@ static bool analyzeLoops(const CheckRequest &Request,
     for (CheckedFunction &F : All)
       if (F.IsAffected && F.IsEdited == IsEdited)
         Asked.push_back(&F);
-  const auto Answers =
+  std::atomic<bool> MayDiffer = false;
+  inParallel(Units.size(), Request.jobs(), [&](size_t I) {
+    if (isOver(Deadline) || findBuildDifference(Units[I].Source))
+      MayDiffer = true;
+  });
+  auto Answers =
       runEngine(Request, Units, Asked, /*IncludesCallees=*/true, Deadline);
   if (!Answers)
     return false;
   const StringSet<> Library = modeledFunctions();
   const bool IsOnlyEngine = !EngineSelection(Request).hasQueryEngines();
-  for (const auto [F, T] : zip(Asked, *Answers)) {
+  const Linkage Linked(Units);
+  for (auto [F, T] : zip(Asked, *Answers)) {
+    const std::optional<BuildDifference> Difference =
+        MayDiffer ? findBuildDifference(
+                        withBuildsOf(*F->Unit, Linked.reachedBy(*F).Others))
+                  : std::nullopt;
+    if (Difference)
+      withdrawProofs(T, *Difference);
     F->Loops = T.Loops;
-    F->Properties = {F->ByLoops.emplace(resultOf(Request, T, Library))};
+    F->ByLoops = resultOf(Request, T, Library);
+    if (Difference)
+      F->ByLoops->NextStep = UseBuildOfClang;
+    F->Properties = {*F->ByLoops};
     // Only a whole program may do without the conditions of its loops.
     const bool Assumes =
         T.HasAssumingCallee || any_of(T.Loops, [](const LoopResult &L) {

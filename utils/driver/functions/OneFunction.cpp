@@ -119,9 +119,11 @@ std::optional<int> checkEntry(CheckRequest &Request, TemporaryDirectory &Dir) {
              Own.Output.ListsLoops);
   if (databaseOf(Own).empty())
     return std::nullopt;
-  Request.source() = {
-      filesOfProgram(*F.Unit, Linkage(Units).reachedBy(F).Others, Dir.path()),
-      F.Unit->Source.ClangFlags, Own.Clang, ""};
+  const std::vector<const ListedUnit *> Others =
+      Linkage(Units).reachedBy(F).Others;
+  Request.source() = {filesOfProgram(*F.Unit, Others, Dir.path()),
+                      F.Unit->Source.ClangFlags, Own.Clang, ""};
+  Request.Build = withBuildsOf(*F.Unit, Others).Build;
   if (Request.Files.empty())
     return reportErrorStatus(
         "the callees of '" + F.Name +

@@ -4,6 +4,7 @@
 #include "driver/portfolio/Verdict.h"
 #include "automaton/Liveness.h"
 #include "driver/portfolio/Models.h"
+#include "driver/project/SameProgram.h"
 #include "driver/support/Limits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -11,6 +12,16 @@
 using namespace llvm;
 
 namespace transver {
+
+void withdrawIfBuildDiffers(const Compilation &Source, PropertyResult &R) {
+  if (R.S != IsTrue && R.Reason != UnknownReason::Conditional)
+    return;
+  if (const std::optional<BuildDifference> At = findBuildDifference(Source)) {
+    R.setUnknown(UnknownReason::Undecided,
+                 {{At->File, "", At->Line}, 0, At->Text});
+    R.NextStep = UseBuildOfClang;
+  }
+}
 
 bool isEndless(const Counterexample &C, const reported::Report &Report) {
   return any_of(C.Events, [&](const Counterexample::Event &E) {

@@ -101,6 +101,9 @@ Verdict decide(llvm::ArrayRef<EngineResult> Done, const Caveats &Doubts,
 Verdict verdictOn(const std::string &Property, const Verdict &Whole,
                   const ProgramOptions &Source, const InstrumentedProgram &P);
 
+/// Withdraws the proof \p R if the build compiles another program than \p Source.
+void withdrawIfBuildDiffers(const Compilation &Source, PropertyResult &R);
+
 /// Returns true if \p C is a non-terminating execution.
 bool isEndless(const Counterexample &C, const reported::Report &Report);
 

@@ -111,6 +111,7 @@ Patch parseDiff(StringRef Diff, StringRef Statuses) {
 Compilation relocate(Compilation Source,
                      function_ref<std::string(StringRef)> Move) {
   Source.Files = {Move(Source.Files[0])};
+  Source.Build.clear(); // The build compiles the original, not this copy.
   bool IsPath = false;
   for (std::string &Flag : Source.ClangFlags) {
     if (std::exchange(IsPath, false)) {

@@ -255,9 +255,12 @@ private:
                                "-fno-exceptions -f*signed-char -fshort-*");
     else if (Error E = translateForClang(Clang, C))
       return E;
-    append_range(C.Flags, fileMacroFlags(C, C.File));
-    append_range(C.Flags, Request.ClangFlags);
-    return Compilation{{C.File}, C.Flags, Request.Clang, databaseOf(Request)};
+    Compilation Source = {
+        {C.File}, C.Flags, Request.Clang, databaseOf(Request)};
+    append_range(Source.ClangFlags, fileMacroFlags(C, C.File));
+    append_range(Source.ClangFlags, Request.ClangFlags);
+    Source.Build = {buildCommandOf(C, Request.ClangFlags)};
+    return Source;
   }
 
   bool addFile(ArrayRef<Use> Uses) {
@@ -474,6 +477,7 @@ Compilation Project::sourceLike(const std::string &File) const {
       Nearest = Source;
     }
   }
+  Nearest.Build.clear();
   return forOneFile(Nearest, File);
 }
 

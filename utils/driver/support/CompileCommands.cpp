@@ -157,7 +157,14 @@ std::string readFlags(ArrayRef<std::string> Argv, CompileCommand &Command) {
     const StringRef Name = A.getOption().getName(),
                     Value = A.getNumValues() ? A.getValue() : "";
     const auto Full = [&] { return resolve(Value, Command.Directory); };
-    if (A.getOption().getKind() == opt::Option::InputClass) {
+    const auto Begin = Words.begin() + A.getIndex(),
+               End = std::next(At) == Args.end()
+                         ? Words.end()
+                         : Words.begin() + (*std::next(At))->getIndex();
+    const bool IsInput = A.getOption().getKind() == opt::Option::InputClass;
+    if (IsInput ? Full() == Command.File : !matchesAny(Name, OutputOptions))
+      Command.AsWritten.insert(Command.AsWritten.end(), Begin, End);
+    if (IsInput) {
       if (matchesAny(Value, "*.a *.so") || Value.take_front() == "@")
         Flags.push_back(Value[0] == '@' ? Value.str() : Full());
       else if (Full() == Command.File)
@@ -188,10 +195,7 @@ std::string readFlags(ArrayRef<std::string> Argv, CompileCommand &Command) {
       else
         Flags.insert(Flags.end(), {Flag, Path});
     } else {
-      Flags.insert(Flags.end(), Words.begin() + A.getIndex(),
-                   std::next(At) == Args.end()
-                       ? Words.end()
-                       : Words.begin() + (*std::next(At))->getIndex());
+      Flags.insert(Flags.end(), Begin, End);
     }
   }
   // Clang would look for such a forced include in our directory first.
@@ -299,6 +303,24 @@ std::vector<std::string> fileMacroFlags(const CompileCommand &Command,
   if (LLVM_VERSION_MAJOR >= 15 && !Flags.empty() && Maps.empty())
     Flags.push_back("-fno-file-reproducible");
   return Flags;
+}
+
+BuildCommand buildCommandOf(const CompileCommand &Command,
+                            ArrayRef<std::string> UserFlags) {
+  CompileCommand Added;
+  Added.Directory = realPath(".");
+  readFlags(UserFlags, Added);
+  BuildCommand Build = {Command.File, Command.Directory, Command.Compiler,
+                        Command.Flags};
+  append_range(Build.ClangFlags, UserFlags);
+  append_range(Build.Words,
+               selectFlags(Command.AsWritten, "-fplugin* -save-temps* -g*",
+                           /*Matching=*/false));
+  append_range(
+      Build.Words,
+      selectFlags(Added.Flags,
+                  "-D* -U* -I* -i* -std=* -O* -m32 -m64 -f*signed-char"));
+  return Build;
 }
 
 std::string databaseOf(const Compilation &Source) {
@@ -420,6 +442,7 @@ bool useCompileCommands(Compilation &Source, size_t *Configurations) {
     return true;
   std::optional<CompileCommand> First;
   std::vector<std::string> Maps;
+  Source.Build.clear();
   for (const std::string &File : Source.Files) {
     std::vector<CompileCommand> Found;
     if (!findConfigurations(Source, Path, File, Found))
@@ -437,6 +460,7 @@ bool useCompileCommands(Compilation &Source, size_t *Configurations) {
           "' are compiled with different flags; the files of one "
           "program must use the same flags");
     append_range(Maps, fileMacroFlags(Own, File));
+    Source.Build.push_back(buildCommandOf(Own, Source.ClangFlags));
     if (!First)
       First = std::move(Own);
   }

@@ -6,6 +6,7 @@
 // commands, and Clang's option table says what each word is. Options for outputs are
 // dropped. Paths are resolved as in the entry's directory, because one run mixes
 // the flags of several entries with the user's. `__FILE__` keeps the build's spelling.
+// Before a proof counts, the entry itself runs there (project/SameProgram.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,6 +25,8 @@ struct CompileCommand {
   std::vector<std::string> Flags;    ///< See translateForClang().
   std::vector<std::string> Compiler; ///< The words that precede the flags.
   std::string Directory;
+  /// The flags and the file as the command spells them, without options for outputs.
+  std::vector<std::string> AsWritten;
   std::string Output; ///< Empty if the command does not name it.
   /// How the command spells File, and the directories of headers.
   std::map<std::string, std::string> Spellings;
@@ -46,6 +49,11 @@ std::vector<std::string> splitCommandLine(llvm::StringRef Line,
 /// Clang knows the source file as \p File.
 std::vector<std::string> fileMacroFlags(const CompileCommand &Command,
                                         llvm::StringRef File);
+
+/// Returns the build's own command, with those of \p UserFlags that select code.
+/// \p Command must have been translated for Clang.
+BuildCommand buildCommandOf(const CompileCommand &Command,
+                            llvm::ArrayRef<std::string> UserFlags);
 
 /// Returns the path of the database that \p Source names, or an empty string.
 std::string databaseOf(const Compilation &Source);

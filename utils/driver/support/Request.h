@@ -17,13 +17,22 @@
 
 namespace transver {
 
+/// The command with which a build compiles File, without the options for outputs.
+struct BuildCommand {
+  std::string File, Directory;
+  std::vector<std::string> Words; ///< Their paths are relative to Directory.
+  std::vector<std::string> ClangFlags; ///< What we make of it.
+  TRANSVER_FIELDS(File, Directory, Words, ClangFlags)
+};
+
 /// Source files, and how to compile them.
 struct Compilation {
   std::vector<std::string> Files, ClangFlags;
   std::string Clang;    ///< The argument of clangPath().
   std::string Database; ///< A compilation database or its directory, or empty.
   size_t Configuration = 0; ///< From 1, if one of several has been chosen.
-  TRANSVER_FIELDS(Files, ClangFlags, Clang, Database)
+  std::vector<BuildCommand> Build = {}; ///< For the files from a database.
+  TRANSVER_FIELDS(Files, ClangFlags, Clang, Database, Build)
 };
 
 /// Returns true if there is exactly one input file; otherwise reports an error.
