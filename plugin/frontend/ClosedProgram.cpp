@@ -112,20 +112,22 @@ void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
           injectAllocationFailures(Context, Always.Before, [&](StringRef Name) {
             return W.mayHave(Name);
           });
+      excuseGivingUp(Context, Always.Before, Program.Passed);
     });
   else if (Given.MayFail)
     compat::runOnThread(StackBytes, [&] {
       Program.Redirects = injectReallocFailures(Context, Always.Before);
     });
-  // Aborting is a fair answer to a failed allocation, and an automaton that names
-  // the function decides for itself.
+  // An automaton that names abort() decides for itself.
   const auto Observes = [&](const std::string &Name) {
     return mentionsText(Automata, "{" + Name + "(") ||
            llvm::is_contained(Opts.ShapeChecks, "call:" + Name);
   };
-  if (!Given.AllMayFail && Observes("__assert_fail") && !Observes("abort"))
+  if (const bool IsAssertion = Observes("__assert_fail") && !Observes("abort");
+      IsAssertion || Given.AllMayFail)
     compat::runOnThread(StackBytes, [&] {
-      redirectAborts(Context, Always.Before, Program.Redirects);
+      redirectAborts(Context, IsAssertion, Given.AllMayFail, Always.Before,
+                     Program.Redirects);
     });
   if (!Given.HasLibrary && Opts.LoopAbstraction == LoopAbstractionKind::None &&
       !llvm::is_contained(Given.Macros, NativeModelsMacro) &&

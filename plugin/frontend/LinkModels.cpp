@@ -8,6 +8,7 @@
 #include "frontend/Units.h"
 #include "output/Object.h"
 #include "passes/entry/ExternalStubs.h"
+#include "passes/link/AllocationFailures.h"
 #include "passes/link/Link.h"
 #include "passes/link/Models.h"
 #include "passes/link/ScanfCalls.h"
@@ -220,6 +221,7 @@ static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
     llvm::for_each(OpaqueNames, Require);
     llvm::for_each(ScanHelpers, Require);
     llvm::for_each(StubHelpers, Require);
+    llvm::for_each(OutOfMemoryHelpers, Require);
     if (NeedsMore)
       continue;
     if (Own.empty() && Program.Rewritten.empty() && W.joined().empty() &&
@@ -346,6 +348,8 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   makeEffectsExplicit(Context, Tokens, Given, Opts, *Automata, W, Program,
                       Always);
   Options Then = Opts;
+  // The program now makes its allocations fail itself.
+  Then.AllocationsFail &= !Given.AllMayFail;
   const bool HasEntry = Given.hasHarness();
   if (HasEntry) {
     Program.RenamedMain = RenamedMain;

@@ -6,6 +6,7 @@
 #include "frontend/UnitCache.h"
 #include "frontend/Units.h"
 #include "output/Object.h"
+#include "passes/link/AllocationFailures.h"
 #include "passes/link/ModelMacros.h"
 #include "support/Compat.h"
 #include "support/Library.h"
@@ -25,6 +26,8 @@ std::vector<std::string> getModelMacros(ASTContext &Context,
     Macros.push_back("__MODEL_TAKES_TURNS");
   if (Given.AllMayFail)
     Macros.push_back("__MODEL_MAY_FAIL");
+  if (Given.AllMayFail && hasExitHandlers(Context))
+    Macros.push_back("__MODEL_HAS_EXIT_HANDLERS");
   compat::runOnThread(StackBytes, [&] {
     llvm::append_range(Macros, macrosForModels(Context));
   });

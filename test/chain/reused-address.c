@@ -1,7 +1,7 @@
 // CBMC never reuses a freed address, so it proves this program no more in a chain than in `check`.
 //
 // REQUIRES: cbmc
-// RUN: %chain --first cbmc %s > %t; test $? = 2 && grep 'freed memory' %t
+// RUN: %chain --malloc never-fails --first cbmc %s > %t; test $? = 2 && grep 'freed memory' %t
 #include <stdlib.h>
 extern void reach_error(void);
 int main(void) {

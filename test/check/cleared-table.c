@@ -1,8 +1,8 @@
 // After memset(), CBMC still propagates constants through a table of pointers, in each of several loops.
 // SLOW: CBMC takes seconds for the two verdicts.
 // REQUIRES: cbmc
-// RUN: %check --engine cbmc --property memory-safety %s -- -DFIRST=0
-// RUN: %check --engine cbmc --property memory-safety %s -- -DFIRST=1; test $? = 1
+// RUN: %check --malloc never-fails --engine cbmc --property memory-safety %s -- -DFIRST=0
+// RUN: %check --malloc never-fails --engine cbmc --property memory-safety %s -- -DFIRST=1; test $? = 1
 void *malloc(__SIZE_TYPE__), *memset(void *, int, __SIZE_TYPE__), free(void *);
 struct node { struct node *next; };
 struct table { int size; struct node *buckets[8]; };

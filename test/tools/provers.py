@@ -75,7 +75,7 @@ def observe(tools, source, sanitizer, folder, seconds, text="", flags=()):
 
 def ask(tools, source, name, prover, timelimit, flags=()):
     """Returns the verdict of one prover, after the static analyses, on the property `name`."""
-    done = harness.run([tools.transver, "check", "--cross-check=no", "--plugin-arg", "value-analysis=yes", "--engine", prover,
+    done = harness.run([tools.transver, "check", "--cross-check=no", "--malloc=never-fails", "--plugin-arg", "value-analysis=yes", "--engine", prover,
                         "--timelimit", timelimit, "--max-unwind", 32, "--property", name, source, "--", "-w", *flags],
                        timeout=None)
     if done.status not in (0, 1, 2):

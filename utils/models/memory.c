@@ -48,6 +48,9 @@ void __model_scans(void) { SETS_NO_ERRNO(); }
 void __model_invalid_argument(void) {}
 void __model_overlap(void) {}
 
+/* For functions that the user declares to allocate. It fails if malloc() may. */
+void *__model_allocate(size_t size) { return malloc(size); }
+
 /* Implementations for functions that the user declares to free or resize. Automata have already
  * matched the call of the user's function. */
 void __model_release(void *block) { free(block); }

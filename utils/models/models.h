@@ -31,11 +31,17 @@
 #undef va_start
 #define va_start(list, last) __builtin_va_start(list, last)
 
-/* With --malloc may-fail, allocations in models fail nondeterministically like the program's. */
+/* If the program's allocations may fail, so do those in models (allocation.c). */
 #ifdef __MODEL_MAY_FAIL
 #include <malloc.h>
 #include <stdlib.h>
-#define OR_FAILS(call) (__VERIFIER_nondet_bool() ? (errno = ENOMEM, (void *)0) : (call))
+extern void __model_runs_out(void);
+extern void __model_gives_up(void);
+#define OR_FAILS(call) \
+  (__VERIFIER_nondet_bool() ? (errno = ENOMEM, __model_runs_out(), (void *)0) : (call))
+#ifndef __MODEL_HAS_EXIT_HANDLERS
+#define exit(status) (__model_gives_up(), exit(status))
+#endif
 #define malloc(size) OR_FAILS(malloc(size))
 #define calloc(count, size) OR_FAILS(calloc(count, size))
 #define realloc(block, size) OR_FAILS(realloc(block, size))

@@ -68,6 +68,9 @@ public:
     Pointer = Pointer->IgnoreParenCasts();
     if (const auto *Call = dyn_cast<CallExpr>(Pointer))
       return Call->getDirectCallee() && allocates(*Call->getDirectCallee());
+    if (const auto *Choice = dyn_cast<ConditionalOperator>(Pointer))
+      return holdsOne(Choice->getTrueExpr()) &&
+             holdsOne(Choice->getFalseExpr());
     const VarDecl *V = namedVariable(Pointer);
     if (!V || !V->hasLocalStorage() || isa<ParmVarDecl>(V) ||
         !V->getType()->isPointerType())

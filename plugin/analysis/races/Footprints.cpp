@@ -14,7 +14,14 @@ namespace transver::races {
 bool isAllocation(const Expr *E) {
   const auto *Call = dyn_cast<CallExpr>(E->IgnoreParenCasts());
   const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-  return F && !hasOwnBody(*F) && externalOf(*F) == External::Allocates;
+  if (!F || !F->getIdentifier())
+    return false;
+  // A call that may fail goes through a wrapper such as `__model_malloc_1`.
+  if (StringRef Name = F->getName();
+      Name.consume_front("__model_") &&
+      has(Name.rsplit('_').first, External::Allocates))
+    return true;
+  return !hasOwnBody(*F) && externalOf(*F) == External::Allocates;
 }
 
 std::string spellConstantAddress(const Expr *Pointer, ASTContext &Context) {

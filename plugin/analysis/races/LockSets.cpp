@@ -5,6 +5,7 @@
 #include "analysis/dataflow/Dataflow.h"
 #include "analysis/races/LockObjects.h"
 #include "analysis/races/Unpublished.h"
+#include "shared/Wildcards.h"
 #include "support/Compat.h"
 #include "support/ModelCode.h"
 #include "support/ast/Attributes.h"
@@ -68,8 +69,9 @@ static const DeclRefExpr *functionReferenceIn(const Expr *E) {
 static bool hasHiddenEffects(const FunctionDecl &F, const CallExpr &Call) {
   const StringRef Name = identifierOf(F);
   if (syncOf(Call) != Sync::None || has(F, Trait::Aborts) ||
-      has(F, Trait::Asserts) || compat::startsWith(Name, "__transver_") ||
-      compat::startsWith(Name, "__CPROVER_"))
+      has(F, Trait::Asserts) ||
+      matchesAny(Name, "__transver_* __CPROVER_* __model_fails_* "
+                       "__model_gives_up __model_then_ends __model_then_exits"))
     return false;
   switch (externalEffectOf(F)) {
   case External::NoReturn:

@@ -497,7 +497,8 @@ private:
           LValue, converted(T, c::quote("__model_resize((void *)p0, $0)", Size),
                             Context));
     }
-    const Code Block = converted(T, Any.Before.memory("malloc", Size), Context);
+    const Code Block =
+        converted(T, Any.Before.memory("__model_allocate", Size), Context);
     const QualType To = T->getPointeeType().getUnqualifiedType();
     // Give the pointers in a struct valid targets.
     return c::sequence(

@@ -43,8 +43,8 @@ void emitStub(const clang::FunctionDecl &F, const PointerUses &Uses,
 
 /// The helper functions from utils/models/memory.c that stubs may call, in
 /// addition to those listed in OpaqueNames.
-inline const llvm::StringRef StubHelpers[] = {"__model_object", "__model_makes",
-                                              "__model_hands"};
+inline const llvm::StringRef StubHelpers[] = {
+    "__model_object", "__model_makes", "__model_hands", "__model_allocate"};
 
 /// Returns a C definition of the verifier builtin \p F, an assertion or
 /// assumption function (support/Library.h). The definition matches the

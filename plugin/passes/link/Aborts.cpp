@@ -20,8 +20,8 @@ static bool callsAbort(const CallExpr &Call) {
          isa<DeclRefExpr>(Call.getCallee()->IgnoreParenImpCasts());
 }
 
-void redirectAborts(ASTContext &Context, std::string &Functions,
-                    CallRedirects &Redirects) {
+void redirectAborts(ASTContext &Context, bool IsAssertion, bool MayGiveUp,
+                    std::string &Functions, CallRedirects &Redirects) {
   std::vector<SourceLocation> Calls;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
@@ -41,13 +41,24 @@ void redirectAborts(ASTContext &Context, std::string &Functions,
     const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(At);
     const std::string Name =
         "__model_abort_" + std::to_string(Redirects.size() + 1);
+    const Code File = c::literal(Place.getFilename());
     Functions +=
         c::statements(
-            "# $0 $1\n__attribute__((noreturn)) static void $2(void) { "
-            "extern __attribute__((noreturn)) void __assert_fail(const char *, "
-            "const char *, unsigned, const char *); "
-            "__assert_fail(\"abort() is not reached\", $1, $0, \"\"); }\n",
-            Place.getLine(), c::literal(Place.getFilename()), Name)
+            "# $0 $1\n__attribute__((noreturn)) static void $2(void) { $3$4 "
+            "}\n",
+            Place.getLine(), File, Name,
+            MayGiveUp
+                ? "extern void __model_gives_up(void); __model_gives_up(); "
+                : "",
+            IsAssertion
+                ? c::statements("extern __attribute__((noreturn)) void "
+                                "__assert_fail(const char *, "
+                                "const char *, unsigned, const char *); "
+                                "__assert_fail(\"abort() is not reached\", $1, "
+                                "$0, \"\");",
+                                Place.getLine(), File)
+                : Code("extern __attribute__((noreturn)) void abort(void); "
+                       "abort();"))
             .str();
     Redirects.emplace_back(At, Name);
   }

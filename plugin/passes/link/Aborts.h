@@ -16,8 +16,10 @@
 namespace transver {
 
 /// Adds the redirections to \p Redirects, and the wrappers to \p Functions, which
-/// must be placed before the translation unit.
-void redirectAborts(clang::ASTContext &Context, std::string &Functions,
+/// must be placed before the translation unit. A wrapper fails an assertion only
+/// if \p IsAssertion. If \p MayGiveUp, it is also a way out (AllocationFailures.h).
+void redirectAborts(clang::ASTContext &Context, bool IsAssertion,
+                    bool MayGiveUp, std::string &Functions,
                     CallRedirects &Redirects);
 
 } // namespace transver

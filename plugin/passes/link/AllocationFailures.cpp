@@ -5,17 +5,33 @@
 #include "passes/link/Added.h"
 #include "support/Compat.h"
 #include "support/Library.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "clang/Analysis/CFG.h"
 #include "clang/Basic/Builtins.h"
 #include "llvm/ADT/FoldingSet.h"
-#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SmallPtrSet.h"
 
 using namespace clang;
 
 namespace transver {
 namespace {
+
+/// A reference to an allocator, and the types of its arguments.
+struct AllocatorUse {
+  const DeclRefExpr *Name;
+  llvm::SmallVector<QualType, 2> Arguments;
+  bool IsCall = true;
+};
+
+AllocatorUse useIn(const CallExpr &Call) {
+  AllocatorUse Use = {
+      cast<DeclRefExpr>(Call.getCallee()->IgnoreParenImpCasts()), {}};
+  for (const Expr *Argument : Call.arguments())
+    Use.Arguments.push_back(Argument->getType());
+  return Use;
+}
 
 bool isSame(const Expr *A, const Expr *B, const ASTContext &Context) {
   llvm::FoldingSetNodeID First, Second;
@@ -35,6 +51,7 @@ const CallExpr *matchSelfRealloc(const Stmt *S, const ASTContext &Context) {
   const Expr *Target = Assignment->getLHS();
   return Callee && Callee->getBuiltinID() == Builtin::BIrealloc &&
                  !Callee->hasBody() && Call->getNumArgs() == 2 &&
+                 isa<DeclRefExpr>(Call->getCallee()->IgnoreParenImpCasts()) &&
                  !Target->HasSideEffects(Context) &&
                  isSame(Target, Call->getArg(0), Context)
              ? Call
@@ -127,7 +144,7 @@ bool hasSelfRealloc(const FunctionDecl &F, const ASTContext &Context) {
 }
 
 void find(const FunctionDecl &F, ASTContext &Context,
-          llvm::SmallVectorImpl<const CallExpr *> &Calls) {
+          std::vector<AllocatorUse> &Calls) {
   if (!hasSelfRealloc(F, Context))
     return;
   CFG::BuildOptions Options;
@@ -146,13 +163,14 @@ void find(const FunctionDecl &F, ASTContext &Context,
                                    Context)
                : nullptr;
       if (Null && continuesNormally(Null, F, *Graph, Context))
-        Calls.push_back(Call);
+        Calls.push_back(useIn(*Call));
     }
 }
 
-/// Appends to \p Functions a wrapper for each of \p Calls that
-/// nondeterministically returns null, and returns the redirections to them.
-CallRedirects emitFailingWrappers(llvm::ArrayRef<const CallExpr *> Calls,
+/// Appends to \p Functions wrappers that nondeterministically return null, and
+/// returns the redirections of \p Uses to them. They run the statement \p OnFailure.
+CallRedirects emitFailingWrappers(llvm::ArrayRef<AllocatorUse> Uses,
+                                  StringRef OnFailure,
                                   const ASTContext &Context,
                                   std::string &Functions) {
   CallRedirects All;
@@ -162,47 +180,118 @@ CallRedirects emitFailingWrappers(llvm::ArrayRef<const CallExpr *> Calls,
       Errno && Errno->isReferenced()
           ? "extern int *__errno_location(void); *__errno_location() = 12;"
           : ""; // ENOMEM
-  for (const CallExpr *Call : Calls) {
-    const FunctionDecl &F = *Call->getDirectCallee();
+  for (const AllocatorUse &Use : Uses) {
+    const auto &F = *cast<FunctionDecl>(Use.Name->getDecl());
     const std::string Real = F.getNameAsString(),
                       Result = declare(F.getReturnType().getCanonicalType(), "",
                                        Context),
                       Name = "__model_" + Real + "_" +
-                             std::to_string(All.size() + 1);
+                             std::to_string(Use.IsCall ? All.size() + 1 : 0);
+    const SourceLocation At = Use.Name->getBeginLoc();
+    All.emplace_back(At, Name);
+    // Pointers to one allocator must stay equal.
+    if (!Declared.insert(Name).second)
+      continue;
     const Code Fails = "__model_fails_" + Real;
     Codes Parameters, Arguments;
-    for (unsigned I = 0; I < Call->getNumArgs(); ++I) {
+    for (unsigned I = 0; I < Use.Arguments.size(); ++I) {
       const std::string Each = "p" + std::to_string(I);
-      Parameters.push_back(declare(
-          Call->getArg(I)->getType().getCanonicalType(), Each, Context));
+      Parameters.push_back(
+          declare(Use.Arguments[I].getCanonicalType(), Each, Context));
       Arguments.push_back(Each);
     }
     if (Declared.insert(Real).second)
-      Functions += c::statements(
-                       "$0$1extern $2$3;\n", modelLineMarker("=" + Real + "()"),
-                       added("fails", {{"FAILS", Fails}, {"ERRNO", SetErrno}}),
-                       Result, c::call(Real, Parameters))
+      Functions += c::statements("$0$1extern $2$3;\n",
+                                 modelLineMarker("=" + Real + "()"),
+                                 added("fails", {{"FAILS", Fails},
+                                                 {"ERRNO", SetErrno},
+                                                 {"MARK", OnFailure}}),
+                                 Result, c::call(Real, Parameters))
                        .str();
     // The line marker attributes the allocation to the line of the original
     // call.
-    const SourceLocation At =
-        Call->getCallee()->IgnoreParenImpCasts()->getBeginLoc();
     const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(At);
     Functions += c::statements(
                      "# $0 $1\nstatic $2$3 { return $4() ? (void *)0 : $5; }\n",
                      Place.getLine(), c::literal(Place.getFilename()), Result,
                      c::call(Name, Parameters), Fails, c::call(Real, Arguments))
                      .str();
-    All.emplace_back(At, Name);
   }
   return All;
+}
+
+/// Returns true if \p Condition holds whenever some pointer is null.
+bool holdsForNull(const Expr *Condition, ASTContext &Context) {
+  Condition = Condition->IgnoreParenImpCasts();
+  if (const auto *Not = dyn_cast<UnaryOperator>(Condition))
+    return Not->getOpcode() == UO_LNot &&
+           Not->getSubExpr()->getType()->isPointerType();
+  const auto *B = dyn_cast<BinaryOperator>(Condition);
+  if (B && B->getOpcode() == BO_LOr)
+    return holdsForNull(B->getLHS(), Context) ||
+           holdsForNull(B->getRHS(), Context);
+  const auto IsNull = [&](const Expr *E) {
+    return E->getType()->isPointerType() &&
+           E->IgnoreParenCasts()->isNullPointerConstant(
+               Context, Expr::NPC_ValueDependentIsNull);
+  };
+  return B && B->getOpcode() == BO_EQ &&
+         (IsNull(B->getLHS()) || IsNull(B->getRHS()));
+}
+
+/// Finds the ways out in one function.
+struct WayOutFinder {
+  ASTContext &Context;
+  PassedValues &Passed;
+  bool ExcusesExit, ExcusesReturn;
+
+  void pass(const Expr *Value, bool IsAlways) {
+    if (Value && Value->getType()->isIntegerType() &&
+        (IsAlways ||
+         !Value->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent)))
+      Passed.emplace_back(Value, IsAlways ? "__model_then_ends"
+                                          : "__model_then_exits");
+  }
+
+  void visit(const Stmt *S, bool IsAfterNullTest) {
+    if (!S)
+      return;
+    const auto *If = dyn_cast<IfStmt>(S);
+    for (const Stmt *Child : S->children())
+      visit(Child,
+            If ? Child == If->getThen() && holdsForNull(If->getCond(), Context)
+               : IsAfterNullTest);
+    if (const auto *Return = dyn_cast<ReturnStmt>(S); Return && ExcusesReturn)
+      pass(Return->getRetValue(), IsAfterNullTest);
+    const auto *Call = dyn_cast<CallExpr>(S);
+    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    if (!F || F->hasBody())
+      return;
+    if (has(*F, Trait::Aborts)) {
+      // The line number is the one integer among the arguments of a failed assertion.
+      for (const Expr *Argument : Call->arguments())
+        pass(Argument, /*IsAlways=*/true);
+    } else if (has(*F, Trait::Exits) && Call->getNumArgs() == 1 &&
+               ExcusesExit) {
+      pass(Call->getArg(0), IsAfterNullTest);
+    }
+  }
+};
+
+bool hasCleanups(const FunctionDecl &F) {
+  return anyIn(F.getBody(), [](const Stmt *S) {
+    const auto *Declaration = dyn_cast<DeclStmt>(S);
+    return Declaration && llvm::any_of(Declaration->decls(), [](const Decl *D) {
+             return D->hasAttr<CleanupAttr>();
+           });
+  });
 }
 
 } // namespace
 
 CallRedirects injectReallocFailures(ASTContext &Context,
                                     std::string &Functions) {
-  llvm::SmallVector<const CallExpr *, 4> Calls;
+  std::vector<AllocatorUse> Calls;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D)) {
       if (isVerifierIntrinsic(*F) ||
@@ -212,30 +301,74 @@ CallRedirects injectReallocFailures(ASTContext &Context,
       if (F->doesThisDeclarationHaveABody())
         find(*F, Context, Calls);
     }
-  return emitFailingWrappers(Calls, Context, Functions);
+  return emitFailingWrappers(Calls, /*OnFailure=*/"", Context, Functions);
 }
 
 CallRedirects
 injectAllocationFailures(ASTContext &Context, std::string &Functions,
                          llvm::function_ref<bool(StringRef)> GetsBody) {
   struct Finder : Visitor {
-    llvm::SetVector<const CallExpr *> Calls;
+    llvm::function_ref<bool(StringRef)> GetsBody;
+    llvm::MapVector<const Expr *, AllocatorUse> Uses;
+
+    const FunctionDecl *allocatorNamedBy(const Expr *E) const {
+      const auto *Name = dyn_cast<DeclRefExpr>(E);
+      const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+      return F && F->getIdentifier() && !F->hasBody() &&
+                     F->getReturnType()->isPointerType() &&
+                     (externalOf(*F) == External::Allocates ||
+                      externalOf(*F) == External::Resizes) &&
+                     !GetsBody(F->getName()) && !isUserSpecified(F->getName())
+                 ? F
+                 : nullptr;
+    }
     bool VisitCallExpr(CallExpr *E) override {
-      const FunctionDecl *F = E->getDirectCallee();
-      if (F && F->getBuiltinID() && !F->hasBody() &&
-          !compat::startsWith(F->getName(), "__") &&
-          isa<DeclRefExpr>(E->getCallee()->IgnoreParenImpCasts()) &&
-          (externalOf(*F) == External::Allocates ||
-           externalOf(*F) == External::Resizes))
-        Calls.insert(E);
+      if (const Expr *Name = E->getCallee()->IgnoreParenImpCasts();
+          allocatorNamedBy(Name))
+        Uses.insert({Name, useIn(*E)});
+      return true;
+    }
+    bool VisitDeclRefExpr(DeclRefExpr *E) override {
+      if (const FunctionDecl *F = allocatorNamedBy(E)) {
+        AllocatorUse Use = {E, {}, /*IsCall=*/false};
+        for (const ParmVarDecl *Parameter : F->parameters())
+          Use.Arguments.push_back(Parameter->getType());
+        Uses.insert({E, Use});
+      }
       return true;
     }
   } Find;
+  Find.GetsBody = GetsBody;
   Find.TraverseDecl(Context.getTranslationUnitDecl());
-  Find.Calls.remove_if([&](const CallExpr *E) {
-    return GetsBody(E->getDirectCallee()->getName());
-  });
-  return emitFailingWrappers(Find.Calls.getArrayRef(), Context, Functions);
+  return emitFailingWrappers(
+      llvm::to_vector<8>(llvm::make_second_range(Find.Uses)),
+      "extern void __model_runs_out(void); __model_runs_out();", Context,
+      Functions);
+}
+
+bool hasExitHandlers(const ASTContext &Context) {
+  return llvm::any_of(
+      Context.getTranslationUnitDecl()->decls(), [](const Decl *D) {
+        const auto *F = dyn_cast<FunctionDecl>(D);
+        return F &&
+               (F->hasAttr<DestructorAttr>() ||
+                (F->isReferenced() && has(*F, Trait::RegistersExitHandler)));
+      });
+}
+
+void excuseGivingUp(ASTContext &Context, std::string &Functions,
+                    PassedValues &Passed) {
+  const bool ExcusesExit = !hasExitHandlers(Context);
+  const size_t Before = Passed.size();
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->doesThisDeclarationHaveABody())
+      WayOutFinder{Context, Passed, ExcusesExit,
+                   ExcusesExit && F->isMain() && !F->isReferenced() &&
+                       !hasCleanups(*F)}
+          .visit(F->getBody(), /*IsAfterNullTest=*/false);
+  if (Passed.size() != Before)
+    Functions += c::paste({modelLineMarker("exit"), added("ends")}).str();
 }
 
 } // namespace transver

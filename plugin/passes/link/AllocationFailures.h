@@ -1,12 +1,25 @@
 //===- AllocationFailures.h - Injection of allocation failures --*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// By default, allocations are assumed to succeed, because most programs do not
-// handle running out of memory. The exception is code that executes `p =
-// realloc(p, n)`, tests p, and continues if it is null: it is meant to survive
-// the failure, but leaks the old allocation. Such a call is redirected to a
-// wrapper that fails nondeterministically, which makes the failure an input of
-// the program.
+// An allocation is redirected to a wrapper that fails nondeterministically. That
+// makes the failure an input of the program, which every engine can choose and a
+// replay can repeat.
+//
+// A program may answer a failed allocation by ending. That is no fault, and neither
+// is what it does not free on the way. Each way out therefore first calls a model,
+// which discards the execution if an allocation has failed in it. Every fault before
+// that call still counts. The ways out are:
+//
+//   - abort() (Aborts.h) and a failed assertion;
+//   - exit() or a return from main(), if the status is not zero, or if the nearest
+//     enclosing `if` tests whether a pointer is null.
+//
+// Whether the failure caused the exit is not examined. An exit that exit handlers or
+// cleanup functions follow is left alone, because their faults would be lost.
+//
+// Where allocations are otherwise assumed to succeed, one may still fail: code that
+// executes `p = realloc(p, n)`, tests p, and continues if it is null is meant to
+// survive the failure, but leaks the old allocation.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,11 +37,24 @@ namespace transver {
 CallRedirects injectReallocFailures(clang::ASTContext &Context,
                                     std::string &Functions);
 
-/// Lets every call of a C library allocation function fail, except for the
+/// Lets every allocation function fail, also through a pointer, except for the
 /// functions for which \p GetsBody returns true because they have a model.
 CallRedirects
 injectAllocationFailures(clang::ASTContext &Context, std::string &Functions,
                          llvm::function_ref<bool(llvm::StringRef)> GetsBody);
+
+/// The models that note a failed allocation, and that discard the execution after
+/// one (utils/models/allocation.c).
+inline const llvm::StringRef OutOfMemoryHelpers[] = {"__model_runs_out",
+                                                     "__model_gives_up"};
+
+/// Returns true if the program may have code that runs after exit().
+bool hasExitHandlers(const clang::ASTContext &Context);
+
+/// Adds the calls to \p Passed, and the functions that make them to \p Functions,
+/// which must be placed before the translation unit.
+void excuseGivingUp(clang::ASTContext &Context, std::string &Functions,
+                    PassedValues &Passed);
 
 } // namespace transver
 

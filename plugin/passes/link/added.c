@@ -6,6 +6,7 @@
 #define LAST 3
 #define COME signals_come
 #define ERRNO
+#define MARK
 #define PROMOTED int
 #define WIDTH 2
 #define SIGN -1
@@ -26,7 +27,12 @@ static void *TOUCH(const volatile void *p) {
 
 /*- fails: decides whether an allocation fails (AllocationFailures.cpp). */
 extern _Bool __VERIFIER_nondet_bool(void);
-static _Bool FAILS(void) { if (!__VERIFIER_nondet_bool()) return 0; { ERRNO return 1; } }
+static _Bool FAILS(void) { if (!__VERIFIER_nondet_bool()) return 0; { ERRNO MARK return 1; } }
+
+/*- ends: return their argument, unless the program gives up for lack of memory (AllocationFailures.cpp). */
+extern void __model_gives_up(void);
+static int __model_then_ends(int value) { __model_gives_up(); return value; }
+static int __model_then_exits(int status) { if (status) __model_gives_up(); return status; }
 
 /*- signals (Signals.cpp) */
 extern void COME(void);

@@ -13,10 +13,19 @@
 #include "clang/Lex/Lexer.h"
 #include "llvm/ADT/SmallBitVector.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Regex.h"
 
 using namespace clang;
 
 namespace transver {
+
+/// Undoes in \p Text the redirection of a call of `f` to a wrapper `__model_f_1`.
+static std::string withCalleesRestored(std::string Text) {
+  static const llvm::Regex Wrapper("__model_([a-z_]+)_[0-9]+\\(");
+  while (StringRef(Text).contains("__model_") && Wrapper.match(Text))
+    Text = Wrapper.sub("\\1(", Text);
+  return Text;
+}
 namespace {
 
 /// Returns \p Text with each `%` doubled. In a message for the runtime, a
@@ -375,8 +384,8 @@ std::string sourceOf(const Expr *E, const UnitWeave &Unit) {
   bool Short = R.size() <= MaxShownTokens;
   if (!Short)
     R.End = R.Begin + MaxShownTokens;
-  std::string Text =
-      stripSignalPoints(Unit.Tokens.text(R) + (Short ? "" : " ..."));
+  std::string Text = withCalleesRestored(
+      stripSignalPoints(Unit.Tokens.text(R) + (Short ? "" : " ...")));
   return isPrimary(*Bare) ? Text : c::parens(Text).str();
 }
 

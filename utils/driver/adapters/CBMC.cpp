@@ -406,12 +406,6 @@ Answer runCBMC(StringRef Program, Session &S) {
       // Prepare a second run without slicing, whose trace lists all inputs.
       std::vector<std::string> Whole = With(Options);
       Whole.erase(llvm::find(Whole, Slices));
-      // Replay can reproduce allocation failures that are inputs, but not those
-      // that CBMC injects.
-      if (T.Options.MallocMayFail && is_contained(T.Facts.Nondet, "bool")) {
-        *llvm::find(Whole, "--malloc-may-fail") = "--no-malloc-may-fail";
-        Whole.erase(llvm::find(Whole, "--malloc-fail-null"));
-      }
       const auto Again = [Whole, T](Session &S, EngineAlarm &A) {
         const ProcessStatus E = S.run(Whole);
         const StringRef Log = S.log();

@@ -135,7 +135,7 @@ Error Engine::writeInProfile(const Preparation &In, Task &T,
   const Claim Alarm = alarmClaim(Report);
   if (!T.Prepared.FailsAtBounds && P.Alarms.Refusal.empty() &&
       P.AlarmAssumption.empty() &&
-      !(Alarm.IfUnboundedMemory && !T.Options.MallocMayFail))
+      !(Alarm.IfUnboundedMemory && T.Options.allocationsSucceed()))
     T.Prepared.NoAlarm = Alarm.Refusal;
   return Error::success();
 }

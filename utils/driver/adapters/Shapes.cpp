@@ -85,7 +85,7 @@ void prepareShapes(const ProgramOptions &Source, const InstrumentedProgram &P,
                      Key))
       PluginArgs.push_back(Word.str());
   }
-  if (T.Options.MallocMayFail)
+  if (!T.Options.allocationsSucceed())
     PluginArgs.push_back("allocations=may-fail");
   // A property may have several automata.
   std::map<std::string, std::optional<std::vector<std::string>>> ByName;

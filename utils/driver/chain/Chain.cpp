@@ -461,7 +461,8 @@ EngineResult Chain::runOnSource(const Engine &E, EngineResult F,
     Input = {};
     Input.PluginArgs = {AllGoals};
     if (InputDir.create() ||
-        prepare(Source.within(Its), P.T.Options.MallocMayFail, InputDir, Input))
+        prepare(Source.within(Its), !P.T.Options.allocationsSucceed(), InputDir,
+                Input))
       return F;
     if (E.capabilities().Input == InputKind::Source)
       copy_if(P.PluginArgs, std::back_inserter(Input.PluginArgs),
@@ -584,6 +585,11 @@ int runChain(const Arguments &Args, ArrayRef<Link> Links) {
   const ProgramOptions Source(Given);
   if (int Status = prepare(Source, Requested.MallocMayFail, Dir, P))
     return Status;
+  if (overlooksFailingAllocations(Given, P.T)) {
+    withFailingAllocations(P.PluginArgs);
+    if (int Status = prepare(Source, /*MallocMayFail=*/true, Dir, P))
+      return Status;
+  }
   // The compiler must not replace calls of modeled library functions by its
   // built-ins.
   if (HasModels && P.T.Linked.HasModels)

@@ -9,6 +9,7 @@
 #include "driver/check/Publish.h"
 #include "driver/portfolio/BugSearch.h"
 #include "driver/portfolio/CrossCheck.h"
+#include "driver/portfolio/Models.h"
 #include "driver/portfolio/Portfolio.h"
 #include "driver/portfolio/SecondOpinion.h"
 #include "driver/portfolio/TimePolicy.h"
@@ -30,6 +31,16 @@ using namespace llvm;
 namespace transver {
 namespace {
 
+constexpr char NeedsFailedAllocation[] =
+    "it needs a failed allocation; --malloc never-fails excludes such "
+    "executions";
+
+/// The program of a query, and its files.
+struct QueryProgram {
+  InstrumentedProgram P;
+  TemporaryDirectory Dir;
+};
+
 /// What gets one verdict: a default property, or all that the user has named.
 struct Goal {
   std::vector<CheckRequest::Property> Requested;
@@ -41,7 +52,25 @@ struct Goal {
   std::string NoProof;
   bool HasNothingWoven = false;     ///< See PropertyStatus.
   std::vector<std::string> Assumed; ///< The properties that its proof assumes.
+  /// Its proof for the executions in which allocations succeed. Once there is one, its queries let them fail.
+  std::optional<Verdict> IfAllocationsSucceed;
+  /// The latest of those queries.
+  std::shared_ptr<const QueryProgram> WithFailures;
 };
+
+CheckOptions withFailingAllocations(CheckOptions Options) {
+  Options.Limits.MallocMayFail = true;
+  transver::withFailingAllocations(Options.PluginOptions);
+  return Options;
+}
+
+/// Reports that \p G is proved only for the executions in which allocations succeed.
+void markConditional(Goal &G) {
+  G.V.S = IsUnknown;
+  G.V.Reason = UnknownReason::Conditional;
+  G.V.Notes.insert(G.V.Notes.begin(), "holds if allocations succeed");
+  G.V.NextStep = "accept that condition with --malloc never-fails";
+}
 
 /// Returns false if the violations are known to be on different lines.
 bool isAtSameLine(const Counterexample &A, const Counterexample &B) {
@@ -68,6 +97,9 @@ bool addLibrary(CheckRequest &Request, const std::string &Path) {
 
 /// Decides the goals of a program. The provers run as runPhases() directs. For the
 /// default properties, another thread meanwhile searches for bugs.
+///
+/// Allocations succeed at first, so that a fault which needs a failed allocation never
+/// hides one that does not. A goal that is proved thus is then checked again.
 class Checker final : public PropertyChecker, BugListener {
 public:
   Checker(const CheckRequest &Request, const CheckOptions &W)
@@ -104,12 +136,16 @@ private:
   void addDefaultGoals(bool ForThreads);
   /// Decides the goals within the time limit.
   int decideGoals();
+  /// Does check() for the goals whose allocations do, or do not, fail.
+  int repeatQuery(ArrayRef<size_t> Indices, CheckOptions Options,
+                  bool IsFailing, double Seconds);
   /// Runs one query on the properties in Current, releasing \p Held meanwhile.
-  int runQuery(CheckOptions &Options, Limits Within, Guard &Held);
+  int runQuery(CheckOptions &Options, bool IsFailing, Limits Within,
+               Guard &Held);
   /// Gives the goals in Current their parts of the verdict \p Whole of the query
   /// that checked them together, and assumed \p Assumed.
-  void record(const InstrumentedProgram &P, const TemporaryDirectory &Dir,
-              Verdict Whole, ArrayRef<std::string> Assumed);
+  void record(const QueryProgram &Query, bool IsFailing, Verdict Whole,
+              ArrayRef<std::string> Assumed);
   /// Returns the violated properties, which later queries assume.
   std::vector<std::string> violated() const;
   void adoptCachedProofs();
@@ -124,6 +160,12 @@ private:
     const Guard Held(Lock);
     return all_of(Goals, [](const Goal &I) { return I.IsDone; });
   }
+  bool needsBugSearch() const {
+    const Guard Held(Lock);
+    return any_of(Goals, [](const Goal &I) {
+      return !I.IsDone && !I.IfAllocationsSucceed;
+    });
+  }
 
   const CheckRequest &Request;
   CheckRequest Common; ///< Request, with the options that every query adds.
@@ -134,9 +176,9 @@ private:
   bool IsFirst = true;
   /// The plugin options for all goals, and the names of their automata.
   std::vector<std::string> AllPluginArgs, AllNames;
-  /// The program of the first query, which has all goals, and its files.
-  InstrumentedProgram First;
-  TemporaryDirectory FirstDir, CommonDir;
+  /// The program of the first query, which has all goals.
+  std::shared_ptr<const QueryProgram> First = std::make_shared<QueryProgram>();
+  TemporaryDirectory CommonDir;
   std::vector<const Engine *>
       Exhausted; ///< They have proved all that they can.
   std::atomic<bool> StopQuery{false}, StopSearch{false}, HasWriteError{false};
@@ -201,9 +243,18 @@ void Checker::found(Verdict V, const InstrumentedProgram &P,
     HasWriteError = true;
 }
 
-void Checker::record(const InstrumentedProgram &P,
-                     const TemporaryDirectory &Dir, Verdict Whole,
+void Checker::record(const QueryProgram &Query, bool IsFailing, Verdict Whole,
                      ArrayRef<std::string> Assumed) {
+  const auto &[P, Dir] = Query;
+  if (IsFailing && Whole.S == IsFalse) {
+    // An engine's own failures cannot be replayed, and it would blame a program for giving up.
+    if (P.T.Options.FailuresAreInputs && Whole.Confirmed)
+      Whole.Notes.push_back(NeedsFailedAllocation);
+    else
+      Whole.setUnknown(
+          UnknownReason::Undecided,
+          "a violation that needs a failed allocation is not confirmed");
+  }
   // The replay identifies the violated property.
   const auto Violated = find_if(Current, [&](const Goal *G) {
     return Whole.S == IsFalse &&
@@ -211,7 +262,13 @@ void Checker::record(const InstrumentedProgram &P,
   });
   if (Violated != Current.end() && !isJoint()) {
     Whole.Property = (*Violated)->Of.Name;
-    found(Whole, P, Dir);
+    if (!IsFailing) {
+      found(Whole, P, Dir);
+    } else if (Goal &G = **Violated; !G.IsDone) {
+      // It is published after all others.
+      G.V = Whole;
+      G.IsDone = true;
+    }
   }
   for (Goal *G : Current) {
     // A query that ended during the transformation has nothing to add.
@@ -227,6 +284,11 @@ void Checker::record(const InstrumentedProgram &P,
           Own.S == IsTrue || Violated == Current.end())
         G->V = std::move(Own);
     }
+    if (G->V.S == IsTrue && overlooksFailingAllocations(Request, P.T)) {
+      G->IfAllocationsSucceed = std::exchange(G->V, Verdict());
+      G->V.Property = G->Of.Name;
+      G->HasNothingWoven = false;
+    }
     G->IsDone = G->V.S == IsTrue || G->V.S == IsFalse;
     G->Assumed = Assumed;
     if (G->V.S == IsTrue)
@@ -234,15 +296,15 @@ void Checker::record(const InstrumentedProgram &P,
   }
 }
 
-int Checker::runQuery(CheckOptions &Options, Limits Within, Guard &Held) {
+int Checker::runQuery(CheckOptions &Options, bool IsFailing, Limits Within,
+                      Guard &Held) {
   CheckRequest Each = Common;
   for (const Goal *I : Current)
     append_range(Each.Properties, I->Requested);
   if (!IsFirst)
     Each.ClangFlags.insert(Each.ClangFlags.begin(), "-w");
-  InstrumentedProgram P;
-  TemporaryDirectory Later;
-  TemporaryDirectory &Dir = IsFirst ? FirstDir : Later;
+  const auto Query = std::make_shared<QueryProgram>();
+  auto &[P, Dir] = *Query;
   std::vector<std::string> Names;
   if (IsFirst)
     std::tie(P.PluginArgs, Names) = std::tie(AllPluginArgs, AllNames);
@@ -268,8 +330,8 @@ int Checker::runQuery(CheckOptions &Options, Limits Within, Guard &Held) {
   if (Status)
     return Status;
   if (std::exchange(IsFirst, false)) {
-    First = P;
-    if (!isJoint() && First.T.Facts.HasThreads)
+    First = Query;
+    if (!isJoint() && First->P.T.Facts.HasThreads)
       addDefaultGoals(/*ForThreads=*/true);
   }
   // Engines that analyze the uninstrumented source check all properties at
@@ -282,7 +344,10 @@ int Checker::runQuery(CheckOptions &Options, Limits Within, Guard &Held) {
     if (E->capabilities().Input == InputKind::Source)
       Exhausted.push_back(E);
   Preconditions = V.Preconditions;
-  record(P, Dir, std::move(V), Assumed);
+  for (Goal *G : Current)
+    if (IsFailing && !G->IsDone)
+      G->WithFailures = Query;
+  record(*Query, IsFailing, std::move(V), Assumed);
   return 0;
 }
 
@@ -290,7 +355,17 @@ int Checker::check(ArrayRef<size_t> Indices,
                    std::vector<EngineInstance> Engines, double Seconds) {
   CheckOptions Own = W;
   Own.Engines = std::move(Engines);
-  const double Least = minQuerySeconds(First.Seconds);
+  const Clock::time_point End = after(Seconds);
+  if (int Status = repeatQuery(Indices, Own, /*IsFailing=*/false, Seconds))
+    return Status;
+  return repeatQuery(
+      Indices, withFailingAllocations(Own), /*IsFailing=*/true,
+      std::max(secondsLeft({End}), secondsForFailingAllocations(Seconds)));
+}
+
+int Checker::repeatQuery(ArrayRef<size_t> Indices, CheckOptions Own,
+                         bool IsFailing, double Seconds) {
+  const double Least = minQuerySeconds(First->P.Seconds);
   if (!Request.hasEntry())
     Seconds = std::max(Seconds, Least);
   const Limits Within = W.Limits.until(std::min(after(Seconds), EndOfQueries));
@@ -299,22 +374,31 @@ int Checker::check(ArrayRef<size_t> Indices,
   Guard Held(Lock);
   Current.clear();
   // The first query also has the properties with cached proofs, which the
-  // cross-check needs.
+  // cross-check needs. It may prove goals that runPhases() has not seen yet.
   for (size_t Index = 0; Index < Goals.size(); ++Index)
-    if (IsFirst || (is_contained(Indices, Index) &&
-                    Goals[Index].V.Reason != UnknownReason::CandidateBug))
-      Current.push_back(&Goals[Index]);
+    if (Goal &G = Goals[Index];
+        IsFirst ? !IsFailing
+                : (is_contained(Indices, Index) ||
+                   (IsFailing && !G.WithFailures)) &&
+                      G.V.Reason != UnknownReason::CandidateBug)
+      Current.push_back(&G);
   for (size_t Before = 0;;) {
     if (!IsFirst)
-      erase_if(Current, [](const Goal *I) { return I->IsDone; });
+      erase_if(Current, [&](const Goal *I) {
+        return I->IsDone || I->IfAllocationsSucceed.has_value() != IsFailing;
+      });
     // Even if no engine is selected, run the first query, because the plugin's
     // static analyses may decide some properties.
+    const bool IsNew =
+        IsFirst || (IsFailing && any_of(Current, [](const Goal *I) {
+                      return !I->WithFailures;
+                    }));
     if (Current.empty() || Current.size() == Before ||
-        (Own.Engines.empty() && !IsFirst) ||
+        (Own.Engines.empty() && !IsNew) ||
         (secondsLeft(Within) <= 0 && !(IsFirst && isJoint())))
       return 0;
     Before = Current.size();
-    if (int Status = runQuery(Own, Within, Held))
+    if (int Status = runQuery(Own, IsFailing, Within, Held))
       return Status;
   }
 }
@@ -349,15 +433,28 @@ void Checker::crossCheckProofs() {
   }
   const std::vector<std::string> Assumed = violated();
   Held.unlock();
-  InstrumentedProgram P = First;
+  InstrumentedProgram P = First->P;
   for (const Precondition &Each : Preconditions)
     if (const std::string Option = "precondition=" + Each.Condition;
         !is_contained(P.PluginArgs, Option))
       P.PluginArgs.push_back(Option);
   const ProgramOptions Source(Request);
+  // The second prover must answer the same question as the first.
+  CheckOptions Same = W;
+  TemporaryDirectory SameDir;
+  if (!Proofs.empty() && overlooksFailingAllocations(Request, P.T)) {
+    Same = withFailingAllocations(W);
+    transver::withFailingAllocations(P.PluginArgs);
+    if (InstrumentedProgram Failing = P;
+        !SameDir.create() && !prepare(Source.withoutWarnings().within({W.End}),
+                                      /*MallocMayFail=*/true, SameDir, Failing))
+      P = std::move(Failing);
+    else
+      Same.Engines.clear();
+  }
   std::future<std::optional<Verdict>> Executions = std::async(
       std::launch::async, [&] { return crossCheck(Source, P, Proved, W.End); });
-  seekSecondOpinions(Source, W, P, Assumed, Proofs,
+  seekSecondOpinions(Source, Same, P, Assumed, Proofs,
                      [&](Verdict V, const auto &In, const auto &Dir) {
                        found(std::move(V), In, Dir);
                      });
@@ -394,20 +491,28 @@ void Checker::assignPreconditions() {
 }
 
 void Checker::annotate(const BugSearchSummary &Search) {
+  for (Goal &I : Goals)
+    if (!I.IsDone && I.IfAllocationsSucceed && Request.AllowsAnyPrecondition &&
+        !W.RequiresConfirmation) {
+      I.V = *I.IfAllocationsSucceed;
+      I.IsDone = true;
+    }
   if (!isJoint())
     assignPreconditions();
   for (Goal &I : Goals) {
-    if (First.Report.Version && !isJoint()) {
-      I.V.Sites = collectCheckSites(First, I.Of.Name);
-      I.V.IgnoredLines = ignoredLines(First.Report);
+    if (First->P.Report.Version && !isJoint()) {
+      I.V.Sites = collectCheckSites(First->P, I.Of.Name);
+      I.V.IgnoredLines = ignoredLines(First->P.Report);
     }
     if (I.V.S == IsTrue && !violated().empty())
       I.V.Assumes.push_back("for executions without an earlier violation of " +
                             join(violated(), " or "));
-    if (I.IsDone || I.V.S == IsError)
+    if (!I.IsDone && I.IfAllocationsSucceed)
+      markConditional(I);
+    if (I.IsDone || I.V.S == IsError || I.IfAllocationsSucceed)
       continue;
     I.V.Tested += Search.Tested;
-    I.V.NextStep = suggestNextStep(Request, First, I.V);
+    I.V.NextStep = suggestNextStep(Request, First->P, I.V);
     if (!Search.Reason.Text.empty())
       I.V.Notes.push_back(Search.Reason);
     if (!I.NoProof.empty() && (I.V.FoundNoViolation || I.HasNothingWoven))
@@ -482,7 +587,7 @@ int Checker::decideGoals() {
   if (!Status && W.CrossChecks)
     crossCheckProofs();
   const bool IsCutShort = secondsLeft({W.End}) <= 0;
-  while (!Status && Search.valid() && !isAllDone() &&
+  while (!Status && Search.valid() && needsBugSearch() &&
          Search.wait_for(std::chrono::milliseconds(10)) !=
              std::future_status::ready)
     continue;
@@ -491,8 +596,8 @@ int Checker::decideGoals() {
   // A run that starts with an open property repeats the cross-check, but none
   // repeats the test for vacuous proofs, or finds out that there are threads.
   if (!Status &&
-      (isJoint() ? Goals[0].V.S == IsTrue : !First.T.Facts.HasThreads) &&
-      !(IsCutShort && (isAllDone() || First.T.Facts.HasAssumptions)))
+      (isJoint() ? Goals[0].V.S == IsTrue : !First->P.T.Facts.HasThreads) &&
+      !(IsCutShort && (isAllDone() || First->P.T.Facts.HasAssumptions)))
     Cache->save();
   return HasWriteError ? IsError : Status;
 }
@@ -503,9 +608,12 @@ int Checker::run(TargetResult &Target) {
   if (const int Status = decideGoals())
     return Status;
   for (Goal &G : Goals) {
+    withdrawIfBuildDiffers(Request, G.V);
     // Of the default properties, only the violated ones are more than a line in
     // the summary. Witnesses and pages are not subject to the time limit.
-    if (isJoint() && !G.IsPublished && !publish(Request, First, FirstDir, G.V))
+    const QueryProgram &Query = G.WithFailures ? *G.WithFailures : *First;
+    if ((isJoint() || G.V.S == IsFalse) && !G.IsPublished &&
+        !publish(isJoint() ? Request : Common, Query.P, Query.Dir, G.V))
       return IsError;
     Target.addJoint(G.V, G.Names);
   }

@@ -126,7 +126,7 @@ void addModelOptions(const CheckRequest &Request, bool Otherwise,
   sys::path::append(Dir, "models");
   PluginArgs.push_back(("model-dir=" + Dir).str());
   if (!Request.MallocMayFail.has_value())
-    PluginArgs.push_back("allocations=fail");
+    PluginArgs.push_back(TestedReallocFails);
   else if (*Request.MallocMayFail)
     PluginArgs.push_back(FailuresAreInputs);
   if (Request.InputSize)

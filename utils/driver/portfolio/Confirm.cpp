@@ -85,8 +85,7 @@ bool dependsOnUnreplayableChoices(const EngineAlarm &A,
   if (!P.AlarmAssumption.empty() ||
       (A.RanNatively && (P.T.Facts.HasThreads || guessesAddress(A, P.T))))
     return true;
-  if (!P.T.Facts.HasThreads && (!P.T.Options.MallocMayFail ||
-                                is_contained(P.PluginArgs, FailuresAreInputs)))
+  if (!P.T.Facts.HasThreads && !P.T.Options.MallocMayFail)
     return false;
   // If the program calls the real C library, the alarm may instead stem from a
   // model that only approximates that library, so the refutation stands.

@@ -18,6 +18,17 @@ void withRealLibrary(std::vector<std::string> &PluginArgs) {
   PluginArgs.push_back("other-blocks=some");
 }
 
+bool overlooksFailingAllocations(const CheckRequest &Request, const Task &T) {
+  return T.Facts.Allocates && T.Options.allocationsSucceed() &&
+         !Request.MallocMayFail.has_value() && !T.Facts.IsVerificationTask &&
+         !Request.Output.UsesCompetitionWords;
+}
+
+void withFailingAllocations(std::vector<std::string> &PluginArgs) {
+  std::replace(PluginArgs.begin(), PluginArgs.end(),
+               std::string(TestedReallocFails), std::string(FailuresAreInputs));
+}
+
 /// Formats a size, for example as `64 KiB`.
 static std::string sizeText(uint64_t Bytes) {
   const std::pair<unsigned, const char *> Units[] = {
@@ -77,7 +88,7 @@ void addAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
     V.Assumes.push_back(BareMetalAssumption);
   if (HasEngine && T.Facts.HasThreads)
     V.Assumes.push_back("for executions in which thread creation succeeds");
-  if (T.Facts.Allocates && !T.Options.MallocMayFail)
+  if (T.Facts.Allocates && T.Options.allocationsSucceed())
     V.Assumes.push_back("for executions in which allocations succeed");
   addStubAssumptions(Source, T.Linked, V);
 }

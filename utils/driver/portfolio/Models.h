@@ -32,8 +32,12 @@ void addAssumptions(const ProgramOptions &Source, const struct Task &T,
 void rejectIncompleteProof(const reported::LinkedCode &Linked,
                            struct Verdict &V);
 
-/// The plugin option that makes the failure of each allocation an input.
-constexpr char FailuresAreInputs[] = "allocations=all-fail";
+/// Returns true if a proof for \p T assumes that allocations succeed, although neither
+/// \p Request nor the conventions of verification tasks allow that.
+bool overlooksFailingAllocations(const CheckRequest &Request, const Task &T);
+
+/// Changes the options for library models, if any, so that every allocation may fail.
+void withFailingAllocations(std::vector<std::string> &PluginArgs);
 
 /// Describes what a proof assumes about the undefined functions \p Names.
 std::string assumptionAbout(llvm::ArrayRef<std::string> Names);

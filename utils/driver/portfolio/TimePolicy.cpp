@@ -73,6 +73,8 @@ constexpr Phase JointPhases[] = {
 /// A query transforms the program this often before a prover starts.
 constexpr double TransformationsPerQuery = 7;
 
+constexpr double FailingAllocationsShare = 0.25;
+
 /// The shares that are kept for testing proofs, and for required second proofs.
 constexpr double CrossCheckShare = 0.1, ConfirmationShare = 1.0 / 3;
 
@@ -186,6 +188,10 @@ double secondsForCrossCheck(double Seconds, Workload Work, bool IsRequired) {
 
 double minQuerySeconds(double Seconds) {
   return TransformationsPerQuery * Seconds;
+}
+
+double secondsForFailingAllocations(double Seconds) {
+  return FailingAllocationsShare * Seconds;
 }
 
 double headStartSeconds(double Seconds, bool IsFuzzer) {

@@ -61,7 +61,6 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   T.Clang = Source.Clang;
   T.Flags = Source.OutputFlags;
   T.RuntimeDir = runtimeDirectory();
-  T.Options.MallocMayFail = MallocMayFail;
   T.Options.IsStrict = Source.IsStrict;
   T.Options.InputSize = Source.InputSize;
   T.Options.CorpusDirs = Source.CorpusDirs;
@@ -101,6 +100,9 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
         "the program");
   T.Facts = *P.Report.Program;
   T.Linked = *P.Report.Linked;
+  T.Options.FailuresAreInputs =
+      T.Linked.HasModels && is_contained(PluginArgs, FailuresAreInputs);
+  T.Options.MallocMayFail = MallocMayFail && !T.Options.FailuresAreInputs;
   if (const auto &Model = P.Report.DataModel) {
     T.Is32 = Model->Bits == 32;
     append_range(T.DataModelDeviations, Model->Differences);
@@ -114,7 +116,7 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   // assumption.
   if (Source.AllowsUnfairness)
     P.AlarmAssumption = P.Alarms.Assumption;
-  if ((P.Alarms.IfUnboundedMemory && !T.Options.MallocMayFail) ||
+  if ((P.Alarms.IfUnboundedMemory && T.Options.allocationsSucceed()) ||
       !P.AlarmAssumption.empty())
     P.Alarms.Refusal.clear();
   collectLiterals((*ProgramText)->getBuffer(), T);

@@ -18,6 +18,11 @@
 
 namespace transver {
 
+/// The plugin options that make the failure of each allocation an input, or only that
+/// of `p = realloc(p, n)`. See plugin/passes/link/AllocationFailures.h.
+constexpr char FailuresAreInputs[] = "allocations=all-fail",
+               TestedReallocFails[] = "allocations=fail";
+
 /// An instrumented program, and the guarantees of its transformation.
 struct InstrumentedProgram {
   std::vector<std::string> PluginArgs; ///< Plugin options, except output paths.

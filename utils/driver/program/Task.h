@@ -69,7 +69,11 @@ struct FuzzingRound {
 /// The settings that apply to every engine, as chosen by the user or by the
 /// driver command.
 struct EngineOptions {
-  bool MallocMayFail = false;
+  bool MallocMayFail = false;     ///< The engine must let allocations fail.
+  bool FailuresAreInputs = false; ///< The program does so itself.
+  bool allocationsSucceed() const {
+    return !MallocMayFail && !FailuresAreInputs;
+  }
   bool IsStrict = false; ///< A proof may not rest on assumptions.
   /// The maximum size in bytes of the standard input and of each file.
   uint64_t InputSize = 1 << 30;

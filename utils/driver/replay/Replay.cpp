@@ -353,7 +353,7 @@ ProcessStatus runIn(Session &S, StringRef Name,
   (void)sys::fs::remove_directories(S.written(""));
   // In SV-COMP every allocation succeeds, however large it is.
   const bool MayFail =
-      !S.T.Facts.IsVerificationTask || S.T.Options.MallocMayFail;
+      !S.T.Facts.IsVerificationTask || !S.T.Options.allocationsSucceed();
   const std::string Checks = "log_path=" + File("-checks") +
                              ":symbolize=0:detect_leaks=0:"
                              "allocator_may_return_null=" +
