@@ -112,8 +112,10 @@ Code Forms::holdAddress(const Expr *E, Use U, Codes &Steps) {
 void Forms::place(const Expr *E, const Form &F) {
   const Code Steps = c::sequence(F.Steps),
              Whole = c::sequence({Steps, F.Value});
-  // Reuse the parentheses around E if the source has them.
-  const Code Edit = InParens.count(E) || (Steps.empty() && isa<CallExpr>(E))
+  // Reuse the parentheses around E if the source has them, unless the assignment
+  // that captures E will come between.
+  const Code Edit = (InParens.count(E) && !Program.Captured.count(E)) ||
+                            (Steps.empty() && isa<CallExpr>(E))
                         ? Whole
                         : c::parens(Whole);
   Unit.Edits.replace(Unit.RangeOf.of(E), Edit);
