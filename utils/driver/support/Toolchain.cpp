@@ -318,13 +318,14 @@ private:
 
   /// Returns the header directories in the output of `-v`, without those that
   /// belong to the compiler and use its builtins.
-  static FlagList libraryHeaders(StringRef Output) {
+  FlagList libraryHeaders(StringRef Output) const {
     FlagList Dirs;
     for (StringRef Line : split(Output.split("<...> search starts here:\n")
                                     .second.split("\nEnd of search list")
                                     .first,
                                 '\n'))
-      if (const std::string Path = realPath(Line.trim());
+      if (const std::string Path =
+              realPath(absolutePath(Line.trim(), BuildDir));
           !Line.trim().empty() &&
           !matchesAny(Path, "*/include-fixed */lib*/gcc*/include "
                             "*/lib*/clang/*/include"))
