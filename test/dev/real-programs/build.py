@@ -116,13 +116,13 @@ def files(folder, pattern):
 
 
 def monitors(folder):
-    """Counts the violation locations and the checks of AddressSanitizer in the programs and shared libraries under `folder`."""
+    """Counts the violation locations and the checks of the sanitizers in the programs and shared libraries under `folder`."""
     places = set()
     for path in files(folder, "*"):
         with open(path, "rb") as file:
             head = file.read(18)
             if head[:4] == b"\x7fELF" and head[16] in (2, 3) and "CMakeFiles" not in path.parts:
-                places.update(re.findall(rb"(?<=\0)[!-~]+:\d+:\d+(?:: [\w-]+)?(?=\0|\n|: )|__asan_report_\w+", file.read()))
+                places.update(re.findall(rb"(?<=\0)[!-~]+:\d+:\d+(?:: [\w-]+)?(?=\0|\n|: )|__asan_report_\w+|__tsan_read\d+", file.read()))
     return len(places)
 
 
@@ -215,6 +215,7 @@ def environment(tools, args):
                CXX=f"{tools.clang} --driver-mode=g++", JOBS=str(args.j), REAL=str(HERE))
     env.pop("TRANSVER_PROPERTY", None)
     env.setdefault("LSAN_OPTIONS", "exitcode=0")
+    env.setdefault("CMAKE_POLICY_VERSION_MINIMUM", "3.5")  # CMake 4 rejects older projects otherwise
     env.setdefault("CFLAGS", "-g -O2")
     return env
 

@@ -248,6 +248,9 @@ int main(int Count, const char **Argv) {
   if (ChecksMemory && Invoked.Links && Invoked.IsStatic)
     return fail("memory is monitored by AddressSanitizer, which does not work "
                 "with -static");
+  if (Needs.Sanitizers.count("thread") && Invoked.Links && Invoked.IsStatic)
+    return fail("races are monitored by ThreadSanitizer, which does not work "
+                "with -static");
   addSanitizers(Command, Needs, Invoked, ChecksMemory);
   if (Needs.Hangs)
     addHangDetector(Command, Invoked);
