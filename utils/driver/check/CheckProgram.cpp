@@ -120,7 +120,7 @@ private:
   bool isOpen(StringRef Property) const override {
     const Guard Held(Lock);
     return any_of(Goals, [&](const Goal &I) {
-      return I.Of.Name == Property && !I.IsDone;
+      return I.Of.Name == Property && !I.IsDone && !I.IfAllocationsSucceed;
     });
   }
   const DefaultProperty &property(StringRef Name) const override {
@@ -170,6 +170,7 @@ private:
   const CheckRequest &Request;
   CheckRequest Common; ///< Request, with the options that every query adds.
   CheckOptions W;
+  std::optional<EngineInstance> Fuzzer; ///< That of the bug search, if any.
   /// The preconditions of the entry function, accumulated over all queries.
   std::vector<Precondition> Preconditions;
   Clock::time_point EndOfQueries; ///< Leaves time for the cross-check.
@@ -358,6 +359,16 @@ int Checker::check(ArrayRef<size_t> Indices,
   const Clock::time_point End = after(Seconds);
   if (int Status = repeatQuery(Indices, Own, /*IsFailing=*/false, Seconds))
     return Status;
+  // The bug search lets no allocation fail. A fuzzer never finishes, so it joins only
+  // the provers that may take as long.
+  if (Fuzzer && any_of(Own.Engines, [](const EngineInstance &E) {
+        return !E.capabilities().IsTester &&
+               E.capabilities().Scheduling != Priority::Early;
+      })) {
+    Own.Engines.push_back(*Fuzzer);
+    if (!needsBugSearch() && !isAllDone())
+      StopSearch = true;
+  }
   return repeatQuery(
       Indices, withFailingAllocations(Own), /*IsFailing=*/true,
       std::max(secondsLeft({End}), secondsForFailingAllocations(Seconds)));
@@ -409,13 +420,13 @@ std::future<BugSearchSummary> Checker::startBugSearch() {
   });
   if (Found == W.Engines.end() || isJoint() || Request.hasEntry())
     return {};
-  const EngineInstance Fuzzer = std::move(*Found);
+  Fuzzer = std::move(*Found);
   W.Engines.erase(Found);
   W.HasBugSearch = true;
-  return std::async(std::launch::async, [this, Fuzzer] {
+  return std::async(std::launch::async, [this] {
     Limits Within = W.Limits.until(W.End);
     Within.Stop = &StopSearch;
-    return searchBugs(ProgramOptions(Common), AllPluginArgs, W, Fuzzer, Within,
+    return searchBugs(ProgramOptions(Common), AllPluginArgs, W, *Fuzzer, Within,
                       *this);
   });
 }
