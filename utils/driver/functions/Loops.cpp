@@ -225,7 +225,9 @@ static bool analyzeLoops(const CheckRequest &Request,
     F->Loops = T.Loops;
     F->ByLoops = resultOf(Request, T, Library);
     if (Difference)
-      F->ByLoops->NextStep = UseBuildOfClang;
+      F->ByLoops->NextStep = Difference->File +
+                             " differs between the compilers; " +
+                             UseBuildOfClang;
     F->Properties = {*F->ByLoops};
     // Only a whole program may do without the conditions of its loops.
     const bool Assumes =

@@ -32,6 +32,10 @@ constexpr char EssentialAttributes[] =
     "*packed* *aligned* *cleanup* mode __mode__ *vector* *structor* *weak* "
     "alias "
     "__alias__ *ifunc* *section* *_struct* *storage_order* *transparent_union*";
+/// The macros by which an expression can tell compilers apart.
+constexpr char VersionMacros[] =
+    "__GNUC__ __GNUC_MINOR__ __GNUC_PATCHLEVEL__ __VERSION__ __clang_major__ "
+    "__clang_minor__ __clang_patchlevel__ __clang_version__";
 /// Macros whose values differ between two runs, or with the spelling of a path.
 const std::vector<std::string> FixedMacros = {
     "-w", "-D__FILE__=\"\"", "-D__BASE_FILE__=\"\"", "-D__TIME__=\"\"",
@@ -49,15 +53,16 @@ bool isPredefined(const LineMarker &Marker) {
 }
 
 /// Returns the project's part of \p Output, which has its directives. Each system
-/// header is replaced by the directive that has included it.
+/// header is replaced by the directive that has included it. Only the project's part
+/// sees the version of the build's compiler.
 std::string withoutSystemHeaders(StringRef Output) {
-  std::string Text;
+  std::string Text, ToBuild, ToClang;
   StringRef Include;
   bool IsOwn = true;
   for (const StringRef Line : split(Output, '\n')) {
     if (std::optional<LineMarker> Marker = parseLineMarker(Line)) {
       if (Marker->EntersFile && IsOwn && Marker->IsSystemHeader)
-        Text += Include.str() + "\n";
+        Text += ToClang + Include.str() + "\n" + ToBuild;
       if (Marker->EntersFile)
         Include = "";
       IsOwn = !isPredefined(*Marker);
@@ -69,6 +74,15 @@ std::string withoutSystemHeaders(StringRef Output) {
       Text += '\n';
     } else if (IsOwn) {
       Text += Line.str() + "\n";
+    } else if (const std::string Name =
+                   Line.split(' ').second.split(' ').first.str();
+               Line.split(' ').first == "#define" &&
+               matchesAny(Name, VersionMacros)) {
+      const std::string Switch =
+          "#pragma push_macro(\"" + Name + "\")\n" + Line.str() + "\n";
+      Text += Switch;
+      ToBuild += Switch;
+      ToClang += "#pragma pop_macro(\"" + Name + "\")\n";
     }
   }
   return Text;
