@@ -69,7 +69,9 @@ void markConditional(Goal &G) {
   G.V.S = IsUnknown;
   G.V.Reason = UnknownReason::Conditional;
   G.V.Notes.insert(G.V.Notes.begin(), "holds if allocations succeed");
-  G.V.NextStep = "accept that condition with --malloc never-fails";
+  G.V.NextStep =
+      "a fault may need a failed allocation; try a larger --timelimit or one "
+      "--property, or accept the condition with --malloc never-fails";
 }
 
 /// Returns false if the violations are known to be on different lines.
@@ -182,6 +184,7 @@ private:
   TemporaryDirectory CommonDir;
   std::vector<const Engine *>
       Exhausted; ///< They have proved all that they can.
+  std::vector<const Engine *> GaveUpOnFailures;
   std::atomic<bool> StopQuery{false}, StopSearch{false}, HasWriteError{false};
 
   mutable std::recursive_mutex Lock; ///< Guards the following members.
@@ -344,6 +347,8 @@ int Checker::runQuery(CheckOptions &Options, bool IsFailing, Limits Within,
   for (const Engine *E : V.GaveUp)
     if (E->capabilities().Input == InputKind::Source)
       Exhausted.push_back(E);
+  if (IsFailing)
+    append_range(GaveUpOnFailures, V.GaveUp);
   Preconditions = V.Preconditions;
   for (Goal *G : Current)
     if (IsFailing && !G->IsDone)
@@ -359,6 +364,13 @@ int Checker::check(ArrayRef<size_t> Indices,
   const Clock::time_point End = after(Seconds);
   if (int Status = repeatQuery(Indices, Own, /*IsFailing=*/false, Seconds))
     return Status;
+  // A quick prover has only the first phase, of which little may have been left.
+  for (const EngineInstance &E : W.Engines)
+    if (E.capabilities().Scheduling == Priority::Early && !Request.hasEntry() &&
+        !is_contained(GaveUpOnFailures, E.E) &&
+        none_of(Own.Engines,
+                [&](const EngineInstance &Each) { return Each.E == E.E; }))
+      Own.Engines.push_back(E);
   // The bug search lets no allocation fail. A fuzzer never finishes, so it joins only
   // the provers that may take as long.
   if (Fuzzer && any_of(Own.Engines, [](const EngineInstance &E) {
