@@ -139,7 +139,7 @@ def once(entry, source, kept, compiler, env, args):
     found += "".join(path.read_text(errors="replace") for path in files(folder, "*.h") if path not in headers)
     # Collect reports only from here on, since configure tests overflow on purpose. Use a file, since tests may hide output.
     env["TRANSVER_OPTIONS"] += f":brief=1:origin_frames=0:report={told}/monitors"
-    for name in ("ASAN_OPTIONS", "UBSAN_OPTIONS"):
+    for name in ("ASAN_OPTIONS", "UBSAN_OPTIONS", "TSAN_OPTIONS"):
         env[name] = f"log_path={told}/sanitizer:" + env.get(name, "")
     built, seconds = step("build", entry, folder, env, args)
     status, text, _ = shell(entry["test"], folder, env, args.timeout)
@@ -215,6 +215,7 @@ def environment(tools, args):
                CXX=f"{tools.clang} --driver-mode=g++", JOBS=str(args.j), REAL=str(HERE))
     env.pop("TRANSVER_PROPERTY", None)
     env.setdefault("LSAN_OPTIONS", "exitcode=0")
+    env.setdefault("TSAN_OPTIONS", "exitcode=0")
     env.setdefault("CMAKE_POLICY_VERSION_MINIMUM", "3.5")  # CMake 4 rejects older projects otherwise
     env.setdefault("CFLAGS", "-g -O2")
     return env
