@@ -39,6 +39,19 @@ if(TRANSVER_HAS_HANG_DETECTOR)
   endif()
 endif()
 
+# The modules of the fuzzer that do not depend on the program. The driver compiles them itself if a library is missing.
+function(add_fuzzer_runtime NAME)
+  add_library(${NAME} STATIC fuzz/core/reset.c)
+  target_compile_definitions(${NAME} PRIVATE _GNU_SOURCE)
+  target_compile_options(${NAME} PRIVATE -O2 -fno-builtin -fno-lto -fno-omit-frame-pointer -U_FORTIFY_SOURCE ${ARGN})
+  set_target_properties(${NAME} PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
+  install(TARGETS ${NAME} ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
+endfunction()
+add_fuzzer_runtime(transver_fuzz)
+if(TRANSVER_HAS_M32)
+  add_fuzzer_runtime(transver_fuzz32 -m32)
+endif()
+
 # Runs generated harnesses under libFuzzer. It replaces malloc(), so it is linked as a whole. It reads the registers of
 # a faulting thread, which depends on the processor.
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|aarch64")
@@ -50,7 +63,7 @@ endif()
 
 # The harnesses are compiled with the program that they run.
 file(GLOB RUNTIME_SOURCES CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
-  common/* explore/* fuzz/program/* gcc/* hangs/hangs.h induction/* replay/*)
+  common/* explore/* fuzz/core/* fuzz/program/* gcc/* hangs/hangs.h induction/* replay/*)
 foreach(source ${RUNTIME_SOURCES})
   cmake_path(GET source PARENT_PATH folder)
   configure_file(${source} ${CMAKE_BINARY_DIR}/share/transver/runtime/${source} COPYONLY)

@@ -15,6 +15,7 @@
 #include "driver/execution/HangDetector.h"
 #include "driver/execution/LibFuzzer.h"
 #include "driver/execution/Sanitizers.h"
+#include "driver/support/Clang.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -92,11 +93,9 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   return E.exitedWith(0);
 }
 
-namespace {
-
 /// Returns the linker flags that redirect comparison and parsing
 /// functions (runtime/fuzz/program/compare-log.h) to the harness.
-std::vector<std::string> watchCalls() {
+static std::vector<std::string> watchCalls() {
   constexpr StringRef Names =
       "strcmp strcasecmp strncmp strncasecmp memcmp bcmp strchr strrchr strstr "
       "strcasestr strpbrk strtok strtok_r strsep atoi atol atoll atof strtod "
@@ -114,6 +113,35 @@ std::vector<std::string> watchCalls() {
   }
   return Flags;
 }
+
+/// Returns the linker's input for the module \p Name of runtime/fuzz.
+static std::string runtimeModule(Session &S, StringRef Name) {
+  const std::string Built =
+      besideDriver(S.T.Is32 ? "libtransver_fuzz32.a" : "libtransver_fuzz.a");
+  if (sys::fs::exists(Built))
+    return Built;
+  const std::string Object = S.file(sys::path::filename(Name).str() + ".o");
+  std::vector<std::string> Compile = {
+      S.T.Clang,      "-w", "-O2", "-fno-builtin", "-fno-omit-frame-pointer",
+      "-D_GNU_SOURCE"};
+  append_range(Compile, harnessFlags(S.T));
+  Compile.insert(
+      Compile.end(),
+      {"-c", (S.T.RuntimeDir + "/fuzz/" + Name + ".c").str(), "-o", Object});
+  (void)S.make(Compile); // The linker reports a missing object.
+  return Object;
+}
+
+std::vector<std::string> libFuzzerHarnessInputs(Session &S) {
+  std::vector<std::string> Inputs =
+      sanitizerFlags(Sanitize::LibFuzzer,
+                     {S.file("harness.o"), runtimeModule(S, "core/reset")});
+  if (!findNondeterminism(S.T, S.file("program.o")).empty())
+    append_range(Inputs, watchCalls());
+  return Inputs;
+}
+
+namespace {
 
 enum class FuzzSanitizer { None, Address, Memory };
 
@@ -195,14 +223,12 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
     for (const std::string Size : {"1", "2", "4", "8"})
       Link.push_back("-Wl,--wrap=__asan_report_load" + Size +
                      ",--wrap=__asan_report_store" + Size);
-  if (IsLibFuzzer) {
-    append_range(Link, sanitizerFlags(Sanitize::LibFuzzer));
-    if (!findNondeterminism(T, S.file("program.o")).empty())
-      for (std::string &Flag : watchCalls())
-        Link.push_back(std::move(Flag));
-  }
-  Link.insert(Link.end(), {S.file("program.o"), S.file("harness.o"), "-lm",
-                           "-pthread", "-o", S.file("program")});
+  Link.push_back(S.file("program.o"));
+  if (IsLibFuzzer)
+    append_range(Link, libFuzzerHarnessInputs(S));
+  else
+    Link.push_back(S.file("harness.o"));
+  Link.insert(Link.end(), {"-lm", "-pthread", "-o", S.file("program")});
   return S.link(Link, Failure);
 }
 

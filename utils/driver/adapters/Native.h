@@ -82,6 +82,9 @@ std::vector<std::string> fuzzedProgramFlags();
 /// returns false.
 bool compileHarness(Session &S, llvm::StringRef Compiler,
                     llvm::ArrayRef<std::string> More, Answer &Failure);
+/// Returns the linker's arguments for libFuzzer, harness.o and the modules that
+/// it needs.
+std::vector<std::string> libFuzzerHarnessInputs(Session &S);
 
 } // namespace transver
 

@@ -292,12 +292,13 @@ bool findByCorpus(const CheckRequest &Request, StringRef Goals,
   append_range(Flags, sanitizerFlags(Sanitize::Coverage));
   if (!build(Request, Goals, S, P, Flags, Reason))
     return false;
-  if (!compileHarness(S, P.T.Clang, {}, Failure) ||
-      !S.link(sanitizerFlags(Sanitize::LibFuzzer,
-                             {P.T.Clang, "-w", S.file("program.o"),
-                              S.file("goals.o"), S.file("harness.o"), "-lm",
-                              "-pthread", "-o", S.file("program")}),
-              Failure))
+  if (!compileHarness(S, P.T.Clang, {}, Failure))
+    return false;
+  std::vector<std::string> Link = {P.T.Clang, "-w", S.file("program.o"),
+                                   S.file("goals.o")};
+  append_range(Link, libFuzzerHarnessInputs(S));
+  Link.insert(Link.end(), {"-lm", "-pthread", "-o", S.file("program")});
+  if (!S.link(Link, Failure))
     return false;
   // Copy the corpus into the session's directory, because other files are not
   // visible in the sandbox.

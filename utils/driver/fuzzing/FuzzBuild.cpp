@@ -458,7 +458,7 @@ CompilerResult FuzzBuild::linkFuzzer() {
 #define SKIPPED(NAME) CHECKED(NAME)
 #include "runtime/fuzz/library/wrapped.def"
       "-Wl,--whole-archive", besideDriver("libtransver_supervisor.a"),
-      "-Wl,--no-whole-archive"};
+      "-Wl,--no-whole-archive", besideDriver("libtransver_fuzz.a")};
   if (hasHangDetector())
     append_range(Flags, hangLinkerFlags());
   append_range(Flags, objectsOf(L.unitsFor(), {}));

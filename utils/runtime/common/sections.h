@@ -1,3 +1,3 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Included before a program to collect its variables in sections that persistent.h can restore. */
+/* Included before a program to collect its variables in sections for fuzz/core/reset.h. */
 #pragma clang section data = "transver_data" bss = "transver_bss"

@@ -7,6 +7,7 @@
  * $TRANSVER_CAMPAIGN/candidates as a trace of the values drawn (driver/fuzzing/Candidate.h).
  * Recovery is best effort: the driver trusts only the reproducer. */
 #include "../../hangs/hangs.h"
+#include "../core/reset.h"
 #include "shared-state.h"
 #include <dlfcn.h>
 #include <execinfo.h>
@@ -17,10 +18,8 @@
 #include <stdio.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
-#include <sys/syscall.h>
 #include <sys/time.h>
 #include <time.h>
-#include <stdio_ext.h>
 #include <unistd.h>
 
 struct tv_step;
@@ -68,7 +67,6 @@ static inline size_t next_executed_block(size_t block) {
 #include "comparisons.h"
 #include "environment.h"
 #include "tokens.h"
-#include "variables.h"
 
 #include "schedule.h"
 #include "sweep.h"
@@ -106,8 +104,7 @@ static void find_leaks(void) {
   if (!has_unmarked())
     return;
   tv_mark_roots();
-  FOR_SECTIONS(s)
-  if (has_unmarked())
+  for (const struct tv_section *s = tv_sections; s < tv_sections + 2 && has_unmarked(); s++)
     tv_mark((uintptr_t)s->begin, s->end - s->begin);
   /* A structure is usually allocated from its root, so this reports only the root. */
   for (unsigned block = 1; block <= tv_block_count; block++)
@@ -121,7 +118,7 @@ static void find_leaks(void) {
 static void execute(const struct tv_sequence *sequence, unsigned limit) {
   outcome.count = outcome.is_abandoned = outcome.is_slow = outcome.has_exited = 0;
   outcome.invalid_call = 0;
-  FILE *const latest_stream = *open_streams;
+  FILE *const latest_stream = tv_latest_stream();
   start_tick = ticks;
   tick_limit = mode >= CampaignFuzzTargets && limit < LONG_LIMIT ? limit * ENTRY_FACTOR : limit;
   choices_until_yes = chosen;
@@ -144,14 +141,14 @@ static void execute(const struct tv_sequence *sequence, unsigned limit) {
   /* A fuzz target is written to keep its state, which may be expensive to set up. */
   const int resets =
       mode != CampaignFuzzTargets || outcome.is_abandoned || tv_current->step->flags & TV_STATEFUL;
-  if (resets)
-    restore_environment(latest_stream);
+  if (resets) {
+    tv_restore_state(latest_stream, trace);
+    tv_file_count = 0;
+  }
   for (const struct tv_block *b = tv_blocks + 1; b <= tv_blocks + tv_block_count; b++)
     if (b->is_live && (resets ? b->origin != TV_BY_SYSTEM : b->origin == TV_BY_HARNESS))
       free((void *)b->begin);
   tv_end_execution();
-  if (resets)
-    restore_variables();
   in_cleanup = 0;
 }
 
@@ -401,7 +398,6 @@ int LLVMFuzzerInitialize(int *argc, char ***argv) {
 static void initialize(void) {
   const size_t blocks = __stop___sancov_pcs - __start___sancov_pcs;
   block_count = blocks < CampaignMaxBlocks ? blocks : CampaignMaxBlocks;
-  save_variables();
   suspended_until = calloc(tv_step_count, sizeof *suspended_until);
   tv_keeps_calls = mode != CampaignCalls;
   requested_faults = getenv("TRANSVER_FAULTS");
@@ -410,7 +406,7 @@ static void initialize(void) {
   avoid_fatal_inputs();
   initialize_schedule();
   install_handlers();
-  save_environment();
+  protect_process();
   if (getenv("TRANSVER_PROBES")) {
     search_command_line(tv_step_named(getenv("TRANSVER_PROGRAM")), getenv("TRANSVER_PROBES"));
     _exit(EXIT_SUCCESS);

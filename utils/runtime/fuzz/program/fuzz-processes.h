@@ -86,8 +86,7 @@ static void run_in_process(void) {
   shared->is_running = 1;
   if (!sigsetjmp(after_run, 1))
     run_input();
-  restore_snapshot();
-  close_range((unsigned)null_file + 1, ~0u, 0);
+  tv_restore_state(0, 0);
   at = given_count = 0;
   candidate_kind = 0;
   shared->is_endless = 0;
@@ -211,9 +210,10 @@ static int execute(const unsigned char *data, size_t size, unsigned long long li
 }
 
 int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {
-  /* Not earlier, because the snapshot includes libFuzzer's thread-local variables. */
-  if (is_persistent && !before_runs.copy)
-    is_persistent = save_snapshot();
+  static int is_saved;
+  /* Not earlier, because the state includes libFuzzer's thread-local variables. */
+  if (is_persistent && !is_saved)
+    is_persistent = is_saved = tv_save_state(TV_RESET_C_LIBRARY, null_file);
   shared->runs++;
   progress->executions++;
   const int is_abandoned = execute(data, size, comparison_limit());

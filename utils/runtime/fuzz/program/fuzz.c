@@ -3,7 +3,7 @@
  * nondeterministic values are decoded from the fuzzer's bytes.
  *
  * Every execution starts from the initial memory. Executions run in libFuzzer's process
- * (persistent.h) or, if its state cannot be reset, in a new process each. exit(), abort(), a crash
+ * (core/reset.h) or, if its state cannot be reset, in a new process each. exit(), abort(), a crash
  * or a false assumption ends an execution without a finding. reach_error() writes the values to the
  * file that TRANSVER_FOUND names, one `TYPE VALUE` per line.
  *
@@ -49,6 +49,7 @@ static volatile int is_executing; /* the program is running, not the fuzzer */
 #include "../../common/single-process.h"
 #include "../../common/no-reuse.h"
 #include "../../common/printf-msan.h"
+#include "../core/reset.h"
 #include <fcntl.h>
 #include <limits.h>
 #include <setjmp.h>
@@ -187,7 +188,6 @@ static size_t counter_count(void) {
 }
 
 #include "fuzz-progress.h"
-#include "persistent.h"
 #ifdef HAS_SANITIZER
 #include "sanitizer-heap.h"
 #else

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps libFuzzer's allocations out of the C library's heap, which persistent.h restores after
+/* Keeps libFuzzer's allocations out of the C library's heap, which core/reset.h restores after
  * each execution. Part of fuzz.c, if there is no sanitizer. */
 #ifndef TRANSVER_FUZZER_HEAP_H
 #define TRANSVER_FUZZER_HEAP_H

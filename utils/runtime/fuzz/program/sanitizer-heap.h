@@ -93,8 +93,8 @@ static void free_blocks(void) {
   is_overdue = 0;
 }
 
-static int points_to_heap(const char *begin, const char *end) {
-  for (void *const *word = (void *const *)begin; begin && (const char *)(word + 1) <= end; word++)
+static int points_to_heap(struct tv_section s) {
+  for (void *const *word = (void *const *)s.begin; word && (char *)(word + 1) <= s.end; word++)
     if (*word && __sanitizer_get_ownership(*word))
       return 1;
   return 0;
@@ -102,8 +102,7 @@ static int points_to_heap(const char *begin, const char *end) {
 
 /* Returns whether the program's heap can be reset, which excludes the blocks of constructors. */
 static int separate_heaps(void) {
-  return !points_to_heap(__start_transver_data, __stop_transver_data) &&
-         !points_to_heap(__start_transver_bss, __stop_transver_bss) &&
+  return !points_to_heap(tv_sections[0]) && !points_to_heap(tv_sections[1]) &&
          __sanitizer_install_malloc_and_free_hooks(on_malloc, on_free);
 }
 
