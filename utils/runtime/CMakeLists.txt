@@ -41,7 +41,7 @@ endif()
 
 # The modules of the fuzzer that do not depend on the program. The driver compiles them itself if a library is missing.
 function(add_fuzzer_runtime NAME)
-  add_library(${NAME} STATIC fuzz/core/reset.c)
+  add_library(${NAME} STATIC fuzz/core/comparisons.c fuzz/core/reset.c fuzz/program/parsers.c)
   target_compile_definitions(${NAME} PRIVATE _GNU_SOURCE)
   target_compile_options(${NAME} PRIVATE -O2 -fno-builtin -fno-lto -fno-omit-frame-pointer -U_FORTIFY_SOURCE ${ARGN})
   set_target_properties(${NAME} PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)

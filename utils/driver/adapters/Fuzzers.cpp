@@ -93,27 +93,6 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   return E.exitedWith(0);
 }
 
-/// Returns the linker flags that redirect comparison and parsing
-/// functions (runtime/fuzz/program/compare-log.h) to the harness.
-static std::vector<std::string> watchCalls() {
-  constexpr StringRef Names =
-      "strcmp strcasecmp strncmp strncasecmp memcmp bcmp strchr strrchr strstr "
-      "strcasestr strpbrk strtok strtok_r strsep atoi atol atoll atof strtod "
-      "strtol strtoll strtoul strtoull __isoc23_strtol __isoc23_strtoll "
-      "__isoc23_strtoul __isoc23_strtoull sscanf __isoc99_sscanf "
-      "__isoc23_sscanf inet_pton inet_aton strptime "
-      "scanf __isoc99_scanf __isoc23_scanf fgets "
-      "__sanitizer_cov_trace_cmp4 __sanitizer_cov_trace_cmp8 "
-      "__sanitizer_cov_trace_const_cmp1 __sanitizer_cov_trace_const_cmp4 "
-      "__sanitizer_cov_trace_const_cmp8";
-  std::vector<std::string> Flags;
-  for (StringRef Rest = Names, Name; !Rest.empty();) {
-    std::tie(Name, Rest) = Rest.split(' ');
-    Flags.push_back(("-Wl,--wrap=" + Name).str());
-  }
-  return Flags;
-}
-
 /// Returns the linker's input for the module \p Name of runtime/fuzz.
 static std::string runtimeModule(Session &S, StringRef Name) {
   const std::string Built =
@@ -135,9 +114,18 @@ static std::string runtimeModule(Session &S, StringRef Name) {
 std::vector<std::string> libFuzzerHarnessInputs(Session &S) {
   std::vector<std::string> Inputs =
       sanitizerFlags(Sanitize::LibFuzzer,
-                     {S.file("harness.o"), runtimeModule(S, "core/reset")});
-  if (!findNondeterminism(S.T, S.file("program.o")).empty())
-    append_range(Inputs, watchCalls());
+                     {S.file("harness.o"), runtimeModule(S, "core/comparisons"),
+                      runtimeModule(S, "core/reset")});
+  if (findNondeterminism(S.T, S.file("program.o")).empty())
+    return Inputs;
+  append_range(Inputs, comparisonLogFlags());
+  Inputs.insert(Inputs.end(),
+                {
+#define PARSER(TYPE, NAME, ...) "-Wl,--wrap=" #NAME,
+#define SCANNER(VERSION)                                                       \
+  "-Wl,--wrap=" #VERSION "sscanf,--wrap=" #VERSION "scanf",
+#include "runtime/fuzz/program/parsers.def"
+                    "-Wl,--wrap=fgets", runtimeModule(S, "program/parsers")});
   return Inputs;
 }
 

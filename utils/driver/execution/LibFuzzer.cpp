@@ -26,4 +26,13 @@ void superviseLibFuzzer(
   }
 }
 
+std::vector<std::string> comparisonLogFlags() {
+  return {
+#define CASES(NAME) "-Wl,--wrap=" #NAME,
+#define INTEGERS(NAME, BITS, KIND) CASES(NAME)
+#define TEXTS(NAME, LIMIT, IS_STRING) CASES(NAME)
+#include "runtime/fuzz/core/comparisons.def"
+  };
+}
+
 } // namespace transver

@@ -34,6 +34,10 @@ void superviseLibFuzzer(
     llvm::function_ref<AfterFuzzer(llvm::ArrayRef<std::string> Command)>
         Launch);
 
+/// Returns the linker flags for the log of comparisons
+/// (runtime/fuzz/core/comparisons.h).
+std::vector<std::string> comparisonLogFlags();
+
 /// The options of a sanitizer in a fuzzer. A report is cheap, since a replay
 /// repeats it.
 constexpr char FuzzingSanitizerOptions[] =

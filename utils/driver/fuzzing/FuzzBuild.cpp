@@ -3,6 +3,7 @@
 
 #include "driver/fuzzing/FuzzBuild.h"
 #include "driver/execution/HangDetector.h"
+#include "driver/execution/LibFuzzer.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/project/SourceScan.h"
@@ -459,6 +460,7 @@ CompilerResult FuzzBuild::linkFuzzer() {
 #include "runtime/fuzz/library/wrapped.def"
       "-Wl,--whole-archive", besideDriver("libtransver_supervisor.a"),
       "-Wl,--no-whole-archive", besideDriver("libtransver_fuzz.a")};
+  append_range(Flags, comparisonLogFlags());
   if (hasHangDetector())
     append_range(Flags, hangLinkerFlags());
   append_range(Flags, objectsOf(L.unitsFor(), {}));

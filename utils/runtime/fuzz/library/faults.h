@@ -62,11 +62,9 @@ static uint8_t is_changed_code[CODE_CHUNKS];
 
 static int is_in_change(uintptr_t code) { return is_changed_code[code / CODE_CHUNK % CODE_CHUNKS]; }
 
-static uint64_t mix(uint64_t a, uint64_t b) { return ((a ^ a >> 29) + b) * 0x9e3779b97f4a7c15u; }
-
 /* Adds a code address to the hash SITE, whose lowest bit says if one of them is in the change. */
 static uintptr_t extend_site(uintptr_t site, uintptr_t code) {
-  return mix(site, code) << 1 | (site & 1) | is_in_change(code);
+  return tv_mix(site, code) << 1 | (site & 1) | is_in_change(code);
 }
 
 /* Hashes the COUNT innermost return addresses. Only the library is known to have frame pointers. */
@@ -120,7 +118,7 @@ static int has_fault(uint64_t site) {
 
 /* PLACE is a result of extend_site(). */
 static void add_fault(enum FaultKind kind, uintptr_t place) {
-  const uint64_t site = mix(mix(0, place), kind);
+  const uint64_t site = tv_mix(tv_mix(0, place), kind);
   if (outcome.is_abandoned || has_fault(site))
     return;
   outcome.count -= outcome.count == MAX_FAULTS;

@@ -136,12 +136,12 @@ static void make_favored(struct executed_input *a, unsigned index, unsigned bloc
   *f = (struct favored){a->copy, block, a->cost, f->walks, a->runs_change, cursor};
 }
 
-static void profile_comparison(struct executed_input *a, const struct comparison *c) {
+static void profile_comparison(struct executed_input *a, const struct tv_comparison *c) {
   const int is_below = c->seen < c->other;
   const uint64_t gap = is_below ? c->other - c->seen : c->seen - c->other;
   const unsigned distance = gap ? 2 * (64 - __builtin_clzll(gap)) + is_below : 0;
   const unsigned index =
-      block_count * COUNT_CLASSES + (hash_match(c->code, distance) >> (64 - DISTANCE_BITS));
+      block_count * COUNT_CLASSES + (tv_mix(tv_mix(0, c->code), distance) >> (64 - DISTANCE_BITS));
   if (!is_improvement(a, index))
     return;
   uintptr_t least = UINTPTR_MAX, block = 0;
@@ -157,7 +157,7 @@ static void profile_comparison(struct executed_input *a, const struct comparison
 /* Accounts for the latest execution, which took TIME microseconds. Returns true if its input has
  * become a favored one of a changed function. */
 static int update_schedule(const uint8_t *data, size_t size, uint64_t time, int is_rejected) {
-  const uint64_t product = (size + 16) * (8 + comparison_total / 256);
+  const uint64_t product = (size + 16) * (8 + tv_comparison_total / 256);
   const uint32_t cost = is_rejected ? UINT32_MAX : product < 1u << 29 ? product : 1u << 29;
   if (walk.state == RUNNING) {
     finish_step(data, size, time, cost);
@@ -178,9 +178,9 @@ static int update_schedule(const uint8_t *data, size_t size, uint64_t time, int 
                       !(walk.is_trimming && index == walk.target);
     make_favored(&a, index, block);
   }
-  for (unsigned i = is_rejected || !proximity_to_change() ? 0 : compared_count; i--;)
-    if (is_in_change(latest_comparison(i)->code))
-      profile_comparison(&a, latest_comparison(i));
+  for (unsigned i = is_rejected || !proximity_to_change() ? 0 : comparisons.count; i--;)
+    if (is_in_change(tv_latest_comparison(&comparisons, i)->code))
+      profile_comparison(&a, tv_latest_comparison(&comparisons, i));
   return is_near_change;
 }
 

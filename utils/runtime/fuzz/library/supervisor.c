@@ -7,6 +7,7 @@
  * $TRANSVER_CAMPAIGN/candidates as a trace of the values drawn (driver/fuzzing/Candidate.h).
  * Recovery is best effort: the driver trusts only the reproducer. */
 #include "../../hangs/hangs.h"
+#include "../core/comparisons.h"
 #include "../core/reset.h"
 #include "shared-state.h"
 #include <dlfcn.h>
@@ -64,8 +65,8 @@ static inline size_t next_executed_block(size_t block) {
 
 #include "faults.h"
 
-#include "comparisons.h"
 #include "environment.h"
+#include "operands.h"
 #include "tokens.h"
 
 #include "schedule.h"
@@ -122,7 +123,7 @@ static void execute(const struct tv_sequence *sequence, unsigned limit) {
   start_tick = ticks;
   tick_limit = mode >= CampaignFuzzTargets && limit < LONG_LIMIT ? limit * ENTRY_FACTOR : limit;
   choices_until_yes = chosen;
-  forget_comparisons();
+  tv_forget_comparisons(&comparisons);
   tv_in_execution = 1;
   if (!_setjmp(recovery)) {
     if (mode < CampaignFuzzTargets)
@@ -181,7 +182,7 @@ static int is_claimed(uint64_t key) {
 /* Returns true the first COUNT times that it is called with KEY. */
 static int claim_one_of(uint64_t key, unsigned count) {
   while (count--)
-    if (claim(mix(key, count)))
+    if (claim(tv_mix(key, count)))
       return 1;
   return 0;
 }
@@ -192,11 +193,11 @@ static int is_new(const struct tv_sequence *sequence, struct fault fault) {
   int fails_allocation = 0;
   for (unsigned i = 0; i < sequence->count; i++)
     fails_allocation |= sequence->calls[i].failing_allocation != 0;
-  const uint64_t key = mix(fault.site, fails_allocation + 2 * fault.proximity);
+  const uint64_t key = tv_mix(fault.site, fails_allocation + 2 * fault.proximity);
   const int is_expensive = fault.kind == HangFault || fault.kind == StackFault;
   const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 14);
-  return claim(mix(mix(key, age), (uintptr_t)fault.step + fault.region)) &&
-         claim_one_of(mix(key, is_expensive ? 0 : age), is_expensive ? 1 : 3);
+  return claim(tv_mix(tv_mix(key, age), (uintptr_t)fault.step + fault.region)) &&
+         claim_one_of(tv_mix(key, is_expensive ? 0 : age), is_expensive ? 1 : 3);
 }
 
 static FILE *create_candidate(unsigned number, const char *suffix) {
@@ -256,7 +257,7 @@ static uint64_t stuck_at; /* A hash of the detector's verdict and its loop, or 0
 
 /* Ends an infinite execution at the next tick. */
 void __transver_on_hang(const struct HangReply *reply) {
-  stuck_at = mix(reply->PC, reply->Verdict);
+  stuck_at = tv_mix(reply->PC, reply->Verdict);
   if (reply->Verdict == HangInfinite)
     tick_limit = 0;
 }
@@ -267,7 +268,7 @@ void __transver_on_hang(const struct HangReply *reply) {
 static int is_hang(const struct tv_sequence *sequence, struct fault *fault) {
   static unsigned spent;
   const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 16);
-  if (spent > 10 * LONG_LIMIT + ticks / 6 || !claim_one_of(mix(~fault->site, age), 2))
+  if (spent > 10 * LONG_LIMIT + ticks / 6 || !claim_one_of(tv_mix(~fault->site, age), 2))
     return 0;
   const clock_t start = clock();
   stuck_at = 0;
@@ -285,8 +286,9 @@ static int is_hang(const struct tv_sequence *sequence, struct fault *fault) {
   if (stuck_at)
     fault->site = stuck_at;
   /* Decompressors and interpreters are often slow, and the driver needs seconds to see that. */
-  return outcome.is_slow && (stuck_at || (!is_waiting && (mode < CampaignFuzzTargets ||
-                                                          claim_one_of(mix(HangFault, age), 2))));
+  return outcome.is_slow &&
+         (stuck_at ||
+          (!is_waiting && (mode < CampaignFuzzTargets || claim_one_of(tv_mix(HangFault, age), 2))));
 }
 
 /* Records FAULT unless it is known, and returns true if it did. Variants of a known fault, and
@@ -295,7 +297,7 @@ static int examine(const uint8_t *data, size_t size, const struct tv_sequence *s
                    struct fault fault) {
   enum { PROMISING, VARIANT, UNRELATED };
   static unsigned spent[UNRELATED + 1];
-  const uint64_t key = mix(fault.site, 8 + fault.proximity);
+  const uint64_t key = tv_mix(fault.site, 8 + fault.proximity);
   const int class = changed_blocks.count && !fault.proximity     ? UNRELATED
                     : fault.kind != HangFault && is_claimed(key) ? VARIANT
                                                                  : PROMISING;
@@ -367,10 +369,11 @@ static int record_coverage(void) {
 static void avoid_fatal_inputs(void) {
   if (worker->Input) {
     claim(worker->Input);
-    claim_one_of(mix(~worker->Step, 0), 2);
+    claim_one_of(tv_mix(~worker->Step, 0), 2);
   }
   for (uint64_t i = 0; i < tv_step_count; i++)
-    if (!tv_steps[i].produces && !(tv_steps[i].flags & TV_PARSER) && is_claimed(mix(mix(~i, 0), 0)))
+    if (!tv_steps[i].produces && !(tv_steps[i].flags & TV_PARSER) &&
+        is_claimed(tv_mix(tv_mix(~i, 0), 0)))
       suspended_until[i] = UINT_MAX;
 }
 
@@ -406,6 +409,9 @@ static void initialize(void) {
   avoid_fatal_inputs();
   initialize_schedule();
   install_handlers();
+  comparisons.code_begin = library_begin;
+  comparisons.code_end = library_end;
+  tv_active_log = &comparisons;
   protect_process();
   if (getenv("TRANSVER_PROBES")) {
     search_command_line(tv_step_named(getenv("TRANSVER_PROGRAM")), getenv("TRANSVER_PROBES"));
@@ -461,9 +467,9 @@ static uint64_t hash_input(const uint8_t *data, size_t size) {
   uint64_t hash = size;
   for (uint64_t word; size >= sizeof word; data += sizeof word, size -= sizeof word) {
     __builtin_memcpy(&word, data, sizeof word);
-    hash = mix(hash, word);
+    hash = tv_mix(hash, word);
   }
-  return mix(hash, tv_read_number(&data, data + size, 8));
+  return tv_mix(hash, tv_read_number(&data, data + size, 8));
 }
 
 /* libFuzzer rewards higher execution counts, which any long sequence achieves. */

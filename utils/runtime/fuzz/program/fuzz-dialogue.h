@@ -111,17 +111,17 @@ static void at_comparison_limit(void) {
   size_t size;
   part(0, &size);
   const long position = input_position();
-  const int may_read =
-      shared->reads && !requested.files && !position && size && comparisons < MAX_BEFORE_READING;
+  const int may_read = shared->reads && !requested.files && !position && size &&
+                       tv_comparison_total < MAX_BEFORE_READING;
   const int is_stuck = position <= checked_position && !may_read;
 #ifdef TRANSVER_ENDS
   if (is_stuck && start_hang_check())
     return;
 #endif
-  if (!max_comparisons || is_stuck)
+  if (!tv_comparison_limit || is_stuck)
     give_up();
   checked_position = position;
-  max_comparisons += max_comparisons / 4 + 500;
+  tv_comparison_limit += tv_comparison_limit / 4 + 500;
 }
 
 #endif

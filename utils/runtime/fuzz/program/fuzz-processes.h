@@ -13,13 +13,14 @@ static int has_run_limit; /* the result should not depend on the speed of the ma
 static int to_supervisor, from_supervisor, null_file;
 static char directory[PATH_MAX]; /* each execution starts in this empty directory */
 
+static void at_comparison_limit(void);
+
 static void set_input(const unsigned char *data, size_t size) {
   shared->size = size < sizeof shared->data ? size : sizeof shared->data;
   memmove(shared->data, data, shared->size);
 #ifdef TRANSVER_WORDS
   unpack(&now, shared->data, shared->size);
-  shared->compare_log.in_run = 0;
-  memset(shared->compare_log.integers, 0, sizeof shared->compare_log.integers);
+  tv_forget_comparisons(&shared->comparisons);
 #endif
 }
 
@@ -29,7 +30,7 @@ static void run_input(void) {
 #ifdef TRANSVER_WORDS
   if (chdir(directory))
     _exit(2);
-  compare_log = &shared->compare_log;
+  tv_active_log = &shared->comparisons;
 #endif
   run_once(shared->data, shared->size);
 }
@@ -97,7 +98,7 @@ static void run_in_process(void) {
   end_hang_check();
 #endif
 #ifdef TRANSVER_WORDS
-  compare_log = 0;
+  tv_active_log = 0;
   memset(&requested, 0, sizeof requested);
   if (has_files)
     empty(directory);
@@ -168,6 +169,9 @@ int LLVMFuzzerInitialize(int *count, char ***options) {
     end_of_round = current_milliseconds() + 1000 * atoll(getenv("TRANSVER_SECONDS"));
   shared->begun = time(0);
 #ifdef TRANSVER_WORDS
+  shared->comparisons.code_end = UINTPTR_MAX;
+  shared->comparisons.informs_libfuzzer = 1;
+  tv_on_comparison_limit = at_comparison_limit;
   char name[] = "run-XXXXXX";
   require(mkdtemp(name) && realpath(name, directory));
 #endif
@@ -187,8 +191,8 @@ int LLVMFuzzerInitialize(int *count, char ***options) {
 /* Returns whether the execution was abandoned after LIMIT comparisons. */
 static int execute(const unsigned char *data, size_t size, unsigned long long limit) {
   const long timeouts = shared->timeouts;
-  comparisons = checked_position = 0;
-  max_comparisons = limit;
+  checked_position = 0;
+  tv_comparison_limit = limit;
   set_input(data, size);
   if (is_persistent)
     run_in_process();
@@ -203,10 +207,10 @@ static int execute(const unsigned char *data, size_t size, unsigned long long li
         _exit(0);
     }
 #endif
-  } else if (comparisons <= max_comparisons) {
-    progress->usual_comparisons = (31 * progress->usual_comparisons + comparisons) / 32;
+  } else if (tv_comparison_total <= tv_comparison_limit) {
+    progress->usual_comparisons = (31 * progress->usual_comparisons + tv_comparison_total) / 32;
   }
-  return max_comparisons && comparisons > max_comparisons;
+  return tv_comparison_limit && tv_comparison_total > tv_comparison_limit;
 }
 
 int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {

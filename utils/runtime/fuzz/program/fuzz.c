@@ -49,6 +49,7 @@ static volatile int is_executing; /* the program is running, not the fuzzer */
 #include "../../common/single-process.h"
 #include "../../common/no-reuse.h"
 #include "../../common/printf-msan.h"
+#include "../core/comparisons.h"
 #include "../core/reset.h"
 #include <fcntl.h>
 #include <limits.h>
@@ -131,16 +132,12 @@ static long long current_milliseconds(void) {
   return time.tv_sec * 1000LL + time.tv_nsec / 1000000;
 }
 
-static unsigned long long comparisons, max_comparisons = -1ull; /* of this execution */
-static long checked_position; /* in standard input, when max_comparisons was last raised */
-#if defined TRANSVER_WORDS && !defined TRANSVER_AFL
-#include "compare-log.h"
-#endif
+static long checked_position; /* in standard input, when tv_comparison_limit was last raised */
 #ifndef TRANSVER_AFL
 /* Shared by the fuzzer and the executions. */
 static struct {
 #ifdef TRANSVER_WORDS
-  struct compare_log compare_log;
+  struct tv_comparison_log comparisons;
   int has_read; /* the last execution has read standard input or a file */
   /* Some execution has read anything, opened a file, or called scanf(). */
   int reads, uses_files, asks_questions;
@@ -234,7 +231,7 @@ static int start_hang_check(void) {
   set_timer(ITIMER_PROF, CHECK_MILLISECONDS);
   set_timer(ITIMER_REAL, 50 * CHECK_MILLISECONDS);
   hang_check_start = current_milliseconds();
-  max_comparisons = -1ull;
+  tv_comparison_limit = -1ull;
   are_released = 1;
   __transver_hang_settings.is_paused = 0;
   return 1;
@@ -400,7 +397,7 @@ void __sanitizer_on_print(const char *text) {
     set_named_site(strstr(text, "Sanitizer: ") + strlen("Sanitizer: "));
     if (!is_persistent || is_new_site())
       fail();
-    max_comparisons = 0; /* ends the execution once the sanitizer has released its locks */
+    tv_comparison_limit = 0; /* ends the execution once the sanitizer has released its locks */
   }
 }
 #endif

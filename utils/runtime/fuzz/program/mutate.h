@@ -214,40 +214,52 @@ static void add_lines(struct field *field) {
   }
 }
 
-/* Replaces a string that the program compared with the value that it expected (compare-log.h).
- * Returns whether anything changed. */
+/* The comparisons of the latest execution, either of texts or of integers. That execution has
+ * usually run the input that is being mutated. */
+static const struct tv_comparison *compared[TV_PLACES];
+
+/* Fills `compared`, and returns its size. */
+static unsigned collect_comparisons(int of_texts) {
+  const struct tv_comparison_log *log = &shared->comparisons;
+  unsigned count = 0;
+  for (unsigned i = 0; i < log->count && i < TV_PLACES; i++)
+    if ((tv_latest_comparison(log, i)->kind >= TV_WITH_STRING) == of_texts)
+      compared[count++] = tv_latest_comparison(log, i);
+  return count;
+}
+
+/* Replaces a string that the program compared with the value that it expected. Returns whether
+ * anything changed. */
 static int satisfy_comparison(struct fields *f) {
-  const struct compare_log *all = &shared->compare_log;
-  const unsigned strings = f->arguments + f->variables;
-  for (unsigned tries = all->count ? 20 : 0; tries; tries--) {
-    /* The input being mutated is often the one that ran last, so prefer its entries. */
-    const unsigned last = all->in_run < RECENT_ENTRIES ? all->in_run : RECENT_ENTRIES;
-    const struct log_entry *log_entry =
-        &all->all[last && tries % 2 ? all->last[random_below(last)]
-                                    : all->taken[random_below(all->count)]];
+  const unsigned strings = f->arguments + f->variables, count = collect_comparisons(1);
+  for (unsigned tries = count ? 20 : 0; tries; tries--) {
+    const struct tv_comparison *c = compared[random_below(count)];
+    const struct tv_operand *pair = shared->comparisons.texts[tv_place_of(c->code)];
+    const unsigned side = c->kind == TV_WITH_STRING ? random_below(2) : 0;
+    const struct tv_operand *seen = &pair[side], *wanted = &pair[!side];
     const unsigned which = random_below(strings + 1);
     struct field *field = which < strings ? &f->strings[which] : &f->text;
     const unsigned from = random_below(field->size + 1);
-    const char *at =
-        memmem(field->text + from, field->size - from, log_entry->seen, log_entry->seen_size);
+    const char *at = memmem(field->text + from, field->size - from, seen->bytes, seen->size);
     if (!at)
-      at = memmem(field->text, field->size, log_entry->seen, log_entry->seen_size);
-    if (!at)
+      at = memmem(field->text, field->size, seen->bytes, seen->size);
+    /* An argument or a variable cannot contain a zero. */
+    if (!at || !seen->size || (which < strings && memchr(wanted->bytes, 0, wanted->size)))
       continue;
     struct words_out out = {"", 0};
-    char format[MAX_ENTRY_TEXT + 1] = "";
-    memcpy(format, log_entry->text, log_entry->text_size);
-    if (log_entry->kind == WANTS_MORE)
-      put(&out, log_entry->seen, log_entry->seen_size);
-    if (log_entry->kind == WANTS_NUMBER)
+    char text[TV_MAX_OPERAND + 1] = "";
+    memcpy(text, wanted->bytes, wanted->size);
+    if (c->kind == TV_WANTS_SUFFIX)
+      put(&out, at, seen->size);
+    if (c->kind == TV_WANTS_NUMBER)
       put_number(&out);
-    else if (log_entry->kind == WANTS_FORMAT)
-      put_formatted(&out, format);
+    else if (c->kind == TV_WANTS_FORMAT)
+      put_formatted(&out, text);
     else
-      put(&out, log_entry->text, log_entry->text_size);
-    if (log_entry->kind == WANTS_MORE && random_below(2))
+      put(&out, text, wanted->size);
+    if (c->kind == TV_WANTS_SUFFIX && random_below(2))
       put_word(&out);
-    replace(field, (unsigned)(at - field->text), log_entry->seen_size, out.text, out.size);
+    replace(field, (unsigned)(at - field->text), seen->size, out.text, out.size);
     return 1;
   }
   return 0;
@@ -256,14 +268,21 @@ static int satisfy_comparison(struct fields *f) {
 /* Replaces the bytes of one operand of an integer comparison with those of the other. Returns
  * whether FIELD contains such an operand. */
 static int satisfy_integer_comparison(struct field *field) {
-  for (unsigned tries = INTEGER_SITES; tries; tries--) {
-    const uint64_t *operands = shared->compare_log.integers[random_below(INTEGER_SITES)];
+  const unsigned count = collect_comparisons(0);
+  for (unsigned tries = count < 256 ? count : 256; tries; tries--) {
+    const struct tv_comparison *c = compared[random_below(count)];
+    const int is_sampled = random_below(2);
+    uint64_t operands[] = {is_sampled ? c->sampled_seen : c->seen,
+                           is_sampled ? c->sampled_other : c->other};
+    const uint64_t *cases = shared->comparisons.cases[tv_place_of(c->code)];
+    if (c->kind == TV_WITH_CASES && cases && cases[0])
+      operands[1] = cases[2 + random_below(cases[0])];
     if (operands[0] == operands[1])
       continue;
-    const unsigned seen = random_below(2),
+    const unsigned seen = c->kind == TV_WITH_VARIABLE ? random_below(2) : 0,
                    from = random_below(2) ? 0 : random_below(field->size + 1);
     unsigned size = 1;
-    while (size < 8 && (operands[0] | operands[1]) >> 8 * size)
+    while (!tv_fits_in(operands[0], size) || !tv_fits_in(operands[1], size))
       size *= 2;
     char *at = memmem(field->text + from, field->size - from, &operands[seen], size);
     if (at) {
