@@ -119,13 +119,12 @@ std::vector<std::string> libFuzzerHarnessInputs(Session &S) {
   if (findNondeterminism(S.T, S.file("program.o")).empty())
     return Inputs;
   append_range(Inputs, comparisonLogFlags());
-  Inputs.insert(Inputs.end(),
-                {
-#define PARSER(TYPE, NAME, ...) "-Wl,--wrap=" #NAME,
+#define PARSER(TYPE, NAME, ...) Inputs.push_back("-Wl,--wrap=" #NAME);
 #define SCANNER(VERSION)                                                       \
-  "-Wl,--wrap=" #VERSION "sscanf,--wrap=" #VERSION "scanf",
+  Inputs.push_back("-Wl,--wrap=" #VERSION "sscanf,--wrap=" #VERSION "scanf");
 #include "runtime/fuzz/program/parsers.def"
-                    "-Wl,--wrap=fgets", runtimeModule(S, "program/parsers")});
+  Inputs.push_back("-Wl,--wrap=fgets");
+  Inputs.push_back(runtimeModule(S, "program/parsers"));
   return Inputs;
 }
 
@@ -207,10 +206,10 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
     Link.push_back(
         "-Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=free");
   }
-  if (Sanitizer == FuzzSanitizer::Address)
-    for (const std::string Size : {"1", "2", "4", "8"})
-      Link.push_back("-Wl,--wrap=__asan_report_load" + Size +
-                     ",--wrap=__asan_report_store" + Size);
+  if (Sanitizer == FuzzSanitizer::Address) {
+#define ON_ACCESS(NAME) Link.push_back("-Wl,--wrap=__asan_report_" #NAME);
+#include "runtime/fuzz/core/faults.def"
+  }
   Link.push_back(S.file("program.o"));
   if (IsLibFuzzer)
     append_range(Link, libFuzzerHarnessInputs(S));
@@ -229,18 +228,19 @@ std::optional<EngineAlarm> readFound(Session &S) {
   (void)sys::fs::remove(Path);
   EngineAlarm A;
   A.HasInputs = A.RanNatively = true;
+  std::optional<FaultKind> Kind;
   for (StringRef Line : splitNonEmpty((*Buffer)->getBuffer(), '\n')) {
-    if (Line == "crash")
-      A.Doubt = "an execution crashes";
-    else if (Line == "undefined")
-      A.IsUndefined = true;
-    else if (Line == "endless")
-      A.IsEndless = true;
+    if (Line.consume_front("fault "))
+      Kind = faultNamed(Line);
     else if (Line.consume_front("site "))
       A.Site = Line.str();
-    else if (!Line.empty())
+    else
       A.Inputs.push_back(readInput(Line));
   }
+  A.IsEndless = Kind == HangFault;
+  A.IsUndefined = Kind == ArithmeticFault;
+  if (Kind == MemoryFault || Kind == StackFault)
+    A.Doubt = "an execution crashes";
   if (A.IsUndefined)
     A.Doubt = "a sanitizer reports undefined behavior";
   A.EnvironmentInputs = readProgramInputs(S.written("given"));
@@ -352,8 +352,8 @@ Answer runLibFuzzer(StringRef, Session &S) {
     fuzzWith(S, FuzzSanitizer::None, 1, A);
     return A;
   }
-  A.HasTimeouts =
-      sys::fs::exists(Slow) || (A.alarm() && A.alarm()->Site == "stack");
+  A.HasTimeouts = sys::fs::exists(Slow) ||
+                  (A.alarm() && A.alarm()->Site == FaultNames[StackFault]);
   if (A.alarm() || !A.HasTimeouts || S.T.Options.Round)
     return A;
   // An execution may be endless, but this build has no hang detector.

@@ -35,4 +35,10 @@ std::vector<std::string> comparisonLogFlags() {
   };
 }
 
+std::optional<FaultKind> faultNamed(StringRef Name) {
+  if (!is_contained(FaultNames, Name))
+    return std::nullopt;
+  return FaultKind(llvm::find(FaultNames, Name) - FaultNames);
+}
+
 } // namespace transver

@@ -10,6 +10,8 @@
 #define TRANSVER_DRIVER_EXECUTION_LIBFUZZER_H
 
 #include "driver/support/Process.h"
+#include "runtime/fuzz/core/faults.h"
+#include <optional>
 
 namespace transver {
 
@@ -37,6 +39,9 @@ void superviseLibFuzzer(
 /// Returns the linker flags for the log of comparisons
 /// (runtime/fuzz/core/comparisons.h).
 std::vector<std::string> comparisonLogFlags();
+
+/// Returns the kind of fault that a runtime calls \p Name.
+std::optional<FaultKind> faultNamed(llvm::StringRef Name);
 
 /// The options of a sanitizer in a fuzzer. A report is cheap, since a replay
 /// repeats it.

@@ -237,12 +237,12 @@ private:
     });
   }
 
-  /// Returns the kinds of faults (runtime/fuzz/library/fault-kinds.def) that may
+  /// Returns the kinds of faults (runtime/fuzz/core/faults.def) that may
   /// violate a requested property. No time is spent on the others.
   std::string requestedFaults() const {
     static constexpr std::pair<const char *, const char *> Kinds[] = {
 #define FAULT(KIND, NAME, REPORTS) {NAME, REPORTS},
-#include "runtime/fuzz/library/fault-kinds.def"
+#include "runtime/fuzz/core/faults.def"
     };
     std::string Requested =
         Checks.Everywhere.empty() ? "automaton" : "automaton arithmetic";

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/fuzzing/Candidate.h"
+#include "driver/execution/LibFuzzer.h"
 #include "harness/api/Names.h"
 #include "harness/api/PublicInterface.h"
 #include "shared/Wildcards.h"
@@ -156,13 +157,10 @@ public:
   std::optional<FaultCandidate> run() {
     if (!take("fault", 3))
       return std::nullopt;
-    const StringRef Kinds[] = {
-#define FAULT(KIND, NAME, REPORTS) NAME,
-#include "runtime/fuzz/library/fault-kinds.def"
-    };
-    if (!is_contained(Kinds, Words[1]))
+    const std::optional<FaultKind> Kind = faultNamed(Words[1]);
+    if (!Kind)
       return std::nullopt;
-    Result.Kind = FaultKind(llvm::find(Kinds, Words[1]) - Kinds);
+    Result.Kind = *Kind;
     Result.Site = Words[2].str();
     const int64_t Choice = number(3);
     while (take("step", 1)) {

@@ -24,7 +24,7 @@
 #define TRANSVER_DRIVER_FUZZING_CANDIDATE_H
 
 #include "harness/api/Harness.h"
-#include "runtime/fuzz/library/shared-state.h"
+#include "runtime/fuzz/core/faults.h"
 #include <optional>
 
 namespace transver {

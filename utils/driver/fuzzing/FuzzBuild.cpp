@@ -457,6 +457,7 @@ CompilerResult FuzzBuild::linkFuzzer() {
 #define ON_FATAL(NAME, KIND) CHECKED(NAME)
 #define ON_EXIT(NAME) CHECKED(NAME)
 #define SKIPPED(NAME) CHECKED(NAME)
+#include "runtime/fuzz/core/faults.def"
 #include "runtime/fuzz/library/wrapped.def"
       "-Wl,--whole-archive", besideDriver("libtransver_supervisor.a"),
       "-Wl,--no-whole-archive", besideDriver("libtransver_fuzz.a")};

@@ -1,15 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Detects faults, and abandons the execution instead of ending the process.
- *
- * A shallow bug makes a large share of all inputs fail, so a failure must cost microseconds. The
- * driver links with
- * --wrap for each __wrap_ function below. A fault is identified by its kind and code address only;
- * the sanitizers describe it later, when the driver runs its reproducer. */
-
-static const char *const fault_names[] = {
-#define FAULT(kind, name, reports) name,
-#include "fault-kinds.def"
-};
+/* Detects faults (core/faults.h), and abandons the execution instead of ending the process. The
+ * driver links with --wrap for each __wrap_ function below. */
 
 struct fault {
   enum FaultKind kind;
@@ -193,6 +184,7 @@ static _Noreturn void invalid_access(uintptr_t address, uintptr_t site) {
 #define ON_EXIT(name) REPLACE(name, (end_execution(), 0))
 #define SKIPPED(name) REPLACE(name, 0)
 #define CHECKED(name)
+#include "../core/faults.def"
 #include "wrapped.def"
 
 static void check_range(const void *begin, size_t size, const void *code) {

@@ -11,11 +11,6 @@ enum { CampaignMaxKeys = 1 << 14, CampaignMaxBlocks = 1 << 21, CampaignMaxWorker
 /* The inputs that a process runs. */
 enum CampaignMode { CampaignCalls, CampaignParsers, CampaignFuzzTargets, CampaignPrograms };
 
-enum FaultKind {
-#define FAULT(kind, name, reports) kind##Fault,
-#include "fault-kinds.def"
-};
-
 /* How close a basic block is to the change under review. */
 enum CampaignProximity {
   CampaignUnchanged,

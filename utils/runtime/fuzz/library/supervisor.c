@@ -8,6 +8,7 @@
  * Recovery is best effort: the driver trusts only the reproducer. */
 #include "../../hangs/hangs.h"
 #include "../core/comparisons.h"
+#include "../core/faults.h"
 #include "../core/reset.h"
 #include "shared-state.h"
 #include <dlfcn.h>
@@ -209,7 +210,7 @@ static FILE *create_candidate(unsigned number, const char *suffix) {
 static void write_trace(const struct tv_sequence *sequence, struct fault fault, FILE *file) {
   if (!(trace = file))
     return;
-  TV_TRACE("fault %s %llx %u", fault_names[fault.kind],
+  TV_TRACE("fault %s %llx %u", FaultNames[fault.kind],
            (unsigned long long)fault.site + fault.proximity, chosen);
   memset(__start___sancov_cntrs, 0, block_count);
   execute(sequence, limit_for(fault));
@@ -301,7 +302,7 @@ static int examine(const uint8_t *data, size_t size, const struct tv_sequence *s
   const int class = changed_blocks.count && !fault.proximity     ? UNRELATED
                     : fault.kind != HangFault && is_claimed(key) ? VARIANT
                                                                  : PROMISING;
-  if (!strstr(requested_faults, fault_names[fault.kind]) ||
+  if (!strstr(requested_faults, FaultNames[fault.kind]) ||
       (class != PROMISING && spent[class] > 3 * LONG_LIMIT + ticks / 10))
     return 0;
   const unsigned start = ticks;
@@ -404,7 +405,7 @@ static void initialize(void) {
   suspended_until = calloc(tv_step_count, sizeof *suspended_until);
   tv_keeps_calls = mode != CampaignCalls;
   requested_faults = getenv("TRANSVER_FAULTS");
-  finds_leaks = strstr(requested_faults, fault_names[LeakFault]) != NULL;
+  finds_leaks = strstr(requested_faults, FaultNames[LeakFault]) != NULL;
   pause_hang_detector(1);
   avoid_fatal_inputs();
   initialize_schedule();

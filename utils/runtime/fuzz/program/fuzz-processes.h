@@ -89,7 +89,7 @@ static void run_in_process(void) {
     run_input();
   tv_restore_state(0, 0);
   at = given_count = 0;
-  candidate_kind = 0;
+  candidate_kind = AutomatonFault;
   shared->is_endless = 0;
 #ifdef HAS_SANITIZER
   free_blocks();

@@ -5,7 +5,7 @@
  * Every execution starts from the initial memory. Executions run in libFuzzer's process
  * (core/reset.h) or, if its state cannot be reset, in a new process each. exit(), abort(), a crash
  * or a false assumption ends an execution without a finding. reach_error() writes the values to the
- * file that TRANSVER_FOUND names, one `TYPE VALUE` per line.
+ * file that TRANSVER_FOUND names, one `TYPE VALUE` per line, and then `fault KIND`.
  *
  * The first byte of a value either selects a special value (a small number, a limit, or one of the
  * program's TRANSVER_CONSTANTS) or announces raw bytes. A Boolean is true for one byte value in
@@ -16,18 +16,17 @@
  *   TRANSVER_WORDS    The program also reads arguments, environment variables, standard
  *                     input or files (fuzz-input.h).
  *   TRANSVER_NO_ARGUMENTS  It does not read its arguments.
- *   TRANSVER_FAULTS   An invalid access is a candidate violation. The last line of the
- *                     file is `crash`.
+ *   TRANSVER_FAULTS   An invalid access is a candidate violation.
  *   TRANSVER_STACK    So is a stack overflow.
- *   TRANSVER_ENDS     An infinite loop or recursion is a candidate violation (hangs.h). The last
- *                     line of the file is `endless`. With a sanitizer, the first input that times
- *                     out is instead written to the file that TRANSVER_SLOW names, if any.
+ *   TRANSVER_ENDS     An infinite loop or recursion is a candidate violation (hangs.h). With a
+ *                     sanitizer, the first input that times out is instead written to the file
+ *                     that TRANSVER_SLOW names, if any.
  *   TRANSVER_AFL      The bytes come from standard input, and AFL++ does the forking.
  *   TRANSVER_SIGNALS  The program may replace signal handlers.
  *   TRANSVER_TASK     The program itself calls __VERIFIER_nondet_*().
  *   TRANSVER_FORKS    The program's state cannot be reset.
  *   TRANSVER_NO_OOM   An execution in which a large allocation fails does not count.
- *   TRANSVER_UBSAN    A report of that sanitizer is a candidate violation, marked `undefined`.
+ *   TRANSVER_UBSAN    A report of that sanitizer is a candidate violation.
  *   TRANSVER_ASAN,    The program is built with that sanitizer, whose reports count as
  *   TRANSVER_MSAN     crashes. */
 #define _GNU_SOURCE
@@ -50,6 +49,7 @@ static volatile int is_executing; /* the program is running, not the fuzzer */
 #include "../../common/no-reuse.h"
 #include "../../common/printf-msan.h"
 #include "../core/comparisons.h"
+#include "../core/faults.h"
 #include "../core/reset.h"
 #include <fcntl.h>
 #include <limits.h>
@@ -74,8 +74,8 @@ extern char **environ;
  * beyond that are therefore zero, which is also what a replay uses after the end of its file. */
 enum { MAX_INPUTS = 65536, MILLISECONDS = 40, FOUND_STATUS = 77, RETRY_STATUS = 78, MAX_SITE = 48 };
 
-/* The kind of candidate violation, or null if the program itself calls reach_error(). */
-static const char *candidate_kind;
+/* The kind of candidate violation. It stays the same if the program itself calls reach_error(). */
+static enum FaultKind candidate_kind = AutomatonFault;
 
 static const unsigned char *bytes;
 static size_t byte_count, at;
@@ -329,8 +329,7 @@ static void write_found(void) {
   }
   if (known_sites)
     fprintf(file, "site %s\n", site);
-  if (candidate_kind)
-    fprintf(file, "%s\n", candidate_kind);
+  fprintf(file, "fault %s\n", FaultNames[candidate_kind]);
   fclose(file);
 }
 
@@ -353,15 +352,15 @@ static void fail(void) {
 #endif
   end_run(FOUND_STATUS);
 }
-static void fail_as(const char *kind, const char *name) {
+static void fail_as(enum FaultKind kind) {
   candidate_kind = kind;
-  set_named_site(name);
+  set_named_site(FaultNames[kind]);
   fail();
 }
 #ifdef TRANSVER_ENDS
 void __transver_on_hang(const struct HangReply *reply) {
   if ((shared->is_endless = reply->Verdict == HangInfinite))
-    fail_as("endless", "endless");
+    fail_as(HangFault);
 }
 #endif
 void reach_error(void) {
@@ -371,17 +370,13 @@ void reach_error(void) {
 #ifdef TRANSVER_ASAN
 /* These replace the reports of invalid accesses (-Wl,--wrap), which the process would not survive.
  */
-#define REPLACE_REPORT(access)                 \
+#define ON_ACCESS(access)                      \
   void __wrap___asan_report_##access(void) {   \
-    candidate_kind = "crash";                  \
+    candidate_kind = MemoryFault;              \
     set_call_site(__builtin_frame_address(0)); \
     fail();                                    \
   }
-#define REPLACE_REPORTS(size) REPLACE_REPORT(load##size) REPLACE_REPORT(store##size)
-REPLACE_REPORTS(1)
-REPLACE_REPORTS(2)
-REPLACE_REPORTS(4)
-REPLACE_REPORTS(8)
+#include "../core/faults.def"
 #endif
 #ifdef HAS_SANITIZER
 /* Ends the execution at the first line of a report, because the rest is slow. Overlapping arguments
@@ -391,9 +386,9 @@ void __sanitizer_on_print(const char *text) {
   void __msan_unpoison_string(const volatile char *text);
   __msan_unpoison_string(text);
 #endif
-  if (is_executing && !candidate_kind && strstr(text, "Sanitizer: ") &&
+  if (is_executing && candidate_kind == AutomatonFault && strstr(text, "Sanitizer: ") &&
       !strstr(text, "param-overlap")) {
-    candidate_kind = "crash";
+    candidate_kind = MemoryFault;
     set_named_site(strstr(text, "Sanitizer: ") + strlen("Sanitizer: "));
     if (!is_persistent || is_new_site())
       fail();
@@ -408,13 +403,13 @@ void __ubsan_on_report(void) {
   const char *unused;
   char *address;
   unsigned line, column;
-  if (!is_executing || candidate_kind)
+  if (!is_executing || candidate_kind != AutomatonFault)
     return;
   __ubsan_get_current_report_data(&unused, &unused, &unused, &line, &column, &address);
   snprintf(site, sizeof site, "line%u", line);
   /* The sanitizer holds its locks, so the execution continues after a known report. */
   if (is_new_site()) {
-    candidate_kind = "undefined";
+    candidate_kind = ArithmeticFault;
     fail();
   }
 }
@@ -471,7 +466,7 @@ static void run_once(const unsigned char *data, size_t size) {
     start_hang_check();
 #endif
   if (sigsetjmp(before_crash, 1))
-    fail_as("crash", is_stack_exhausted ? "stack" : "segv");
+    fail_as(is_stack_exhausted ? StackFault : MemoryFault);
   exit(transver_fuzzed_main(count, words, environ));
 }
 
