@@ -261,7 +261,7 @@ endforeach()
 
 # What `transver transform` and `transver check` need to find a violation in a program. utils/demo builds only this.
 add_custom_target(minimal)
-add_dependencies(minimal transver models-index transver_rt)
+add_dependencies(minimal transver models-index transver_fuzz transver_rt)
 include(utils/packaging/cmake/Package.cmake)
 
 option(TRANSVER_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)

@@ -39,11 +39,15 @@ if(TRANSVER_HAS_HANG_DETECTOR)
   endif()
 endif()
 
-# The modules of the fuzzer that do not depend on the program. The driver compiles them itself if a library is missing.
+# The fuzzer of single programs. The driver compiles fuzz.c for each of them, and the rest too if a library is missing.
+file(GLOB FUZZER_CORE CONFIGURE_DEPENDS fuzz/core/*.c)
+file(GLOB FUZZER_MODULES CONFIGURE_DEPENDS fuzz/program/*.c)
+list(FILTER FUZZER_MODULES EXCLUDE REGEX "/fuzz[.]c$")
 function(add_fuzzer_runtime NAME)
-  add_library(${NAME} STATIC fuzz/core/comparisons.c fuzz/core/reset.c fuzz/program/parsers.c)
+  add_library(${NAME} STATIC ${FUZZER_CORE} ${FUZZER_MODULES})
   target_compile_definitions(${NAME} PRIVATE _GNU_SOURCE)
-  target_compile_options(${NAME} PRIVATE -O2 -fno-builtin -fno-lto -fno-omit-frame-pointer -U_FORTIFY_SOURCE ${ARGN})
+  target_compile_options(${NAME} PRIVATE -O2 -fno-builtin -fno-lto -fno-omit-frame-pointer -U_FORTIFY_SOURCE
+    -U_FILE_OFFSET_BITS ${ARGN})
   set_target_properties(${NAME} PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
   install(TARGETS ${NAME} ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 endfunction()
@@ -55,7 +59,7 @@ endif()
 # Runs generated harnesses under libFuzzer. It replaces malloc(), so it is linked as a whole. It reads the registers of
 # a faulting thread, which depends on the processor.
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|aarch64")
-  add_library(transver_supervisor STATIC fuzz/library/supervisor.c)
+  add_library(transver_supervisor STATIC fuzz/library/supervisor.c ${FUZZER_CORE})
   target_compile_options(transver_supervisor PRIVATE -O2 -fno-builtin -fno-omit-frame-pointer -U_FORTIFY_SOURCE)
   set_target_properties(transver_supervisor PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
   install(TARGETS transver_supervisor ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})

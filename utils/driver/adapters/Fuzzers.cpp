@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Fuzzers find violations but prove nothing. Both drive the program through
-// runtime/fuzz/program/fuzz.c, which decodes their bytes into inputs. libFuzzer
+// runtime/fuzz/program, which decodes their bytes into inputs. libFuzzer
 // ships with Clang.
 //
 //===----------------------------------------------------------------------===//
@@ -16,9 +16,11 @@
 #include "driver/execution/LibFuzzer.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/support/Clang.h"
+#include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Program.h"
@@ -49,42 +51,55 @@ static bool mayHandleSignals(StringRef Object) {
   return any_of(*Used, [](StringRef Name) { return Name.contains("sig"); });
 }
 
-bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
+static bool readsInput(const Session &S) {
+  return !findNondeterminism(S.T, S.file("program.o")).empty();
+}
+
+bool compileHarness(Session &S, StringRef Compiler, const HarnessOptions &How,
                     Answer &Failure) {
   const Task &T = S.T;
-  std::string Constants;
+  const bool HasSanitizer = How.Sanitizer != FuzzSanitizer::None;
+  const std::pair<StringRef, uint64_t> Values[] = {
+      {"input_size", T.Options.InputSize},
+      {"reads_input", readsInput(S)},
+      {"reads_arguments", T.Facts.UsesMainParameters},
+      {"is_task", T.Facts.IsVerificationTask},
+      {"may_handle_signals", mayHandleSignals(S.file("program.o"))},
+      {"assumes_memory",
+       T.Facts.IsVerificationTask && !T.Options.MallocMayFail},
+      {"has_sanitizer", HasSanitizer},
+      {"runs_under_afl", How.IsForAFL},
+      {"finds_invalid_accesses", T.Property.FaultIsError},
+      {"finds_stack_overflows", T.Property.StackOverflowIsError},
+      {"finds_undefined_behavior", How.ChecksUndefined},
+      {"finds_hangs", How.SeeksHangs && !HasSanitizer},
+      {"reports_timeout", How.SeeksHangs && HasSanitizer}};
+  std::string Members, Constants, Words;
+  for (const auto &[Name, Value] : Values)
+    Members += formatv(".{0}={1},", Name, Value);
+  if (!How.IsForAFL && !T.Facts.HasThreads)
+    Members +=
+        HasSanitizer ? ".heap=&tv_sanitizer_heap" : ".heap=&tv_arena_heap";
   for (const std::string &C : T.Constants)
     Constants += C + "LL,";
+  for (const std::string &Literal : T.Literals)
+    Words += Literal + ",\n";
+  if (!S.write("words.h", Words, Failure))
+    return false;
   // A short compile time matters more than a fast harness.
-  std::vector<std::string> Harness = {
-      Compiler.str(), "-w", "-O0", "-DTRANSVER_CONSTANTS=" + Constants,
-      "-DTRANSVER_INPUT_SIZE=" + std::to_string(T.Options.InputSize)};
-  Harness.insert(Harness.end(), More.begin(), More.end());
-  if (T.Property.FaultIsError)
-    Harness.push_back("-DTRANSVER_FAULTS");
-  if (T.Property.StackOverflowIsError)
-    Harness.push_back("-DTRANSVER_STACK");
-  if (T.Facts.IsVerificationTask)
-    Harness.push_back("-DTRANSVER_TASK");
-  if (mayHandleSignals(S.file("program.o")))
-    Harness.push_back("-DTRANSVER_SIGNALS");
-  if (!T.Facts.UsesMainParameters)
-    Harness.push_back("-DTRANSVER_NO_ARGUMENTS");
-  if (T.Facts.HasThreads)
-    Harness.push_back("-DTRANSVER_FORKS");
-  if (T.Facts.IsVerificationTask && !T.Options.MallocMayFail)
-    Harness.push_back("-DTRANSVER_NO_OOM");
-  // Only a program that reads external input needs a dictionary.
-  if (!findNondeterminism(T, S.file("program.o")).empty()) {
-    std::string Dictionary;
-    for (const std::string &Literal : T.Literals)
-      Dictionary += Literal + ",\n";
-    if (!S.write("words.h", Dictionary, Failure))
-      return false;
-    Harness.push_back("-DTRANSVER_WORDS=\"" + S.file("words.h") + "\"");
-  }
-  for (const std::string &Flag : harnessFlags(T))
-    Harness.push_back(Flag);
+  std::vector<std::string> Harness = {Compiler.str(),
+                                      "-w",
+                                      "-O0",
+                                      "-DTRANSVER_MEMBERS=" + Members,
+                                      "-DTRANSVER_CONSTANTS=" + Constants,
+                                      "-DTRANSVER_WORDS=\"" +
+                                          S.file("words.h") + "\""};
+  if (How.IsForAFL)
+    Harness.push_back("-DTRANSVER_AFL");
+  // MemorySanitizer must see the writes to the program's memory.
+  if (How.Sanitizer == FuzzSanitizer::Memory)
+    append_range(Harness, memorySanitizerFlags());
+  append_range(Harness, harnessFlags(T));
   Harness.insert(Harness.end(), {"-c", T.RuntimeDir + "/fuzz/program/fuzz.c",
                                  "-o", S.file("harness.o")});
   ProcessStatus E = S.make(Harness);
@@ -93,44 +108,59 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   return E.exitedWith(0);
 }
 
-/// Returns the linker's input for the module \p Name of runtime/fuzz.
-static std::string runtimeModule(Session &S, StringRef Name) {
-  const std::string Built =
-      besideDriver(S.T.Is32 ? "libtransver_fuzz32.a" : "libtransver_fuzz.a");
-  if (sys::fs::exists(Built))
-    return Built;
-  const std::string Object = S.file(sys::path::filename(Name).str() + ".o");
-  std::vector<std::string> Compile = {
-      S.T.Clang,      "-w", "-O2", "-fno-builtin", "-fno-omit-frame-pointer",
-      "-D_GNU_SOURCE"};
+/// Returns the library with the other modules of the harness. TransVer lacks
+/// the 32-bit one if the C library for it was installed later.
+static std::string harnessLibrary(Session &S) {
+  const StringRef Name =
+      S.T.Is32 ? "libtransver_fuzz32.a" : "libtransver_fuzz.a";
+  if (sys::fs::exists(besideDriver(Name)))
+    return besideDriver(Name);
+  std::vector<std::string> Compile = {S.T.Clang,      "-w",
+                                      "-c",           "-O2",
+                                      "-fno-builtin", "-fno-omit-frame-pointer",
+                                      "-D_GNU_SOURCE"},
+                           Archive = {findProgram({"ar"}), "rcs", S.file(Name)};
   append_range(Compile, harnessFlags(S.T));
-  Compile.insert(
-      Compile.end(),
-      {"-c", (S.T.RuntimeDir + "/fuzz/" + Name + ".c").str(), "-o", Object});
-  (void)S.make(Compile); // The linker reports a missing object.
-  return Object;
+  for (const char *Dir : {"/fuzz/core", "/fuzz/program"})
+    for (const std::string &File : listDirectory(S.T.RuntimeDir + Dir))
+      if (sys::path::extension(File) == ".c" &&
+          sys::path::stem(File) != "fuzz") {
+        Compile.push_back(File);
+        Archive.push_back(sys::path::stem(File).str() + ".o");
+      }
+  // The linker reports a failure.
+  if (!sys::fs::exists(S.file(Name)) && S.run(Compile).exitedWith(0))
+    S.run(Archive);
+  return S.file(Name);
 }
 
-std::vector<std::string> libFuzzerHarnessInputs(Session &S) {
-  std::vector<std::string> Inputs =
-      sanitizerFlags(Sanitize::LibFuzzer,
-                     {S.file("harness.o"), runtimeModule(S, "core/comparisons"),
-                      runtimeModule(S, "core/reset")});
-  if (findNondeterminism(S.T, S.file("program.o")).empty())
+std::vector<std::string> harnessLinkerInputs(Session &S,
+                                             const HarnessOptions &How) {
+  std::vector<std::string> Inputs = {S.file("harness.o"), harnessLibrary(S),
+                                     "-lm", "-pthread"};
+  if (How.IsForAFL)
     return Inputs;
-  append_range(Inputs, comparisonLogFlags());
-#define PARSER(TYPE, NAME, ...) Inputs.push_back("-Wl,--wrap=" #NAME);
-#define SCANNER(VERSION)                                                       \
-  Inputs.push_back("-Wl,--wrap=" #VERSION "sscanf,--wrap=" #VERSION "scanf");
+  const auto Wrap = [&](StringRef Name) {
+    Inputs.push_back("-Wl,--wrap=" + Name.str());
+  };
+  if (How.Sanitizer != FuzzSanitizer::None)
+    for (StringRef Name : {"malloc", "calloc", "realloc", "free"})
+      Wrap(Name);
+  if (How.Sanitizer == FuzzSanitizer::Address) {
+#define ON_ACCESS(NAME) Wrap("__asan_report_" #NAME);
+#include "runtime/fuzz/core/faults.def"
+  }
+  if (readsInput(S)) {
+    append_range(Inputs, comparisonLogFlags());
+    Wrap("fgets");
+#define PARSER(TYPE, NAME, ...) Wrap(#NAME);
+#define SCANNER(VERSION) Wrap(#VERSION "sscanf"), Wrap(#VERSION "scanf");
 #include "runtime/fuzz/program/parsers.def"
-  Inputs.push_back("-Wl,--wrap=fgets");
-  Inputs.push_back(runtimeModule(S, "program/parsers"));
-  return Inputs;
+  }
+  return sanitizerFlags(Sanitize::LibFuzzer, Inputs);
 }
 
 namespace {
-
-enum class FuzzSanitizer { None, Address, Memory };
 
 /// Compiles and links the program and the harness. On error, sets \p Failure
 /// and returns false.
@@ -141,36 +171,28 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
     Failure = Answer::unknown("fuzzers do not run under qemu-user");
     return false;
   }
-  std::vector<std::string> ProgramFlags, HarnessFlags;
+  std::vector<std::string> ProgramFlags;
   if (IsLibFuzzer)
     ProgramFlags = sanitizerFlags(
         Sanitize::Coverage,
         {"-include", T.RuntimeDir + "/common/sections.h",
          ignoreListFlag(T.RuntimeDir + "/fuzz/program/uncovered.txt",
                         /*FromCoverage=*/true)});
-  else
-    HarnessFlags = {"-DTRANSVER_AFL"};
   // Tracing the comparisons of a large task takes most of the time.
   if (IsLibFuzzer && T.Facts.IsVerificationTask &&
       StringRef(optimizationFlag(T)) == "-O0")
     append_range(ProgramFlags, sanitizerFlags(Sanitize::NoComparisons));
   std::vector<std::string> Checks;
-  if (Sanitizer == FuzzSanitizer::Address) {
+  if (Sanitizer == FuzzSanitizer::Address)
     Checks = sanitizerFlags(Sanitize::Addresses);
-    HarnessFlags = {"-DTRANSVER_ASAN"};
-  } else if (Sanitizer == FuzzSanitizer::Memory) {
-    // MemorySanitizer must see every write, so instrument the harness too.
-    HarnessFlags = Checks = memorySanitizerFlags();
-    HarnessFlags.push_back("-DTRANSVER_MSAN");
-  }
+  else if (Sanitizer == FuzzSanitizer::Memory)
+    Checks = memorySanitizerFlags();
   append_range(ProgramFlags, Checks);
   // libFuzzer always links the runtime of UndefinedBehaviorSanitizer.
   const StringRef Undefined =
       IsLibFuzzer ? StringRef(T.Property.UndefinedChecks) : StringRef();
-  if (!Undefined.empty()) {
+  if (!Undefined.empty())
     ProgramFlags.push_back(checkFlag(Undefined));
-    HarnessFlags.push_back("-DTRANSVER_UBSAN");
-  }
   std::vector<std::string> Own = fuzzedProgramFlags();
   if (T.Options.Round)
     ProgramFlags.push_back("-fno-omit-frame-pointer");
@@ -183,8 +205,6 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
                {Checks.empty() ? optimizationFlag(T) : "-O0", "-fwrapv"});
   const bool SeeksHangs =
       IsLibFuzzer && T.Property.ChecksTermination && hasHangDetector();
-  if (SeeksHangs)
-    HarnessFlags.push_back("-DTRANSVER_ENDS");
   if (SeeksHangs && Checks.empty())
     append_range(Own, hangCompilerFlags());
   // AddressSanitizer must see deallocations, and delays reuse itself.
@@ -193,7 +213,10 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
       Own.push_back(std::move(Flag));
   if (!S.compile(Compiler, Own, ProgramFlags, "program.o", Failure))
     return false;
-  if (!compileHarness(S, Compiler, HarnessFlags, Failure))
+  const HarnessOptions How = {Sanitizer, /*IsForAFL=*/!IsLibFuzzer,
+                              /*ChecksUndefined=*/!Undefined.empty(),
+                              SeeksHangs};
+  if (!compileHarness(S, Compiler, How, Failure))
     return false;
   // Lazy binding would repeat the symbol lookups in every execution.
   std::vector<std::string> Link = {Compiler.str(), "-w", "-Wl,-z,now"};
@@ -201,21 +224,9 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
     Link.push_back(Flag);
   if (SeeksHangs && Checks.empty())
     append_range(Link, hangLinkerFlags(T.Is32));
-  if (!Checks.empty()) {
-    append_range(Link, Checks);
-    Link.push_back(
-        "-Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=free");
-  }
-  if (Sanitizer == FuzzSanitizer::Address) {
-#define ON_ACCESS(NAME) Link.push_back("-Wl,--wrap=__asan_report_" #NAME);
-#include "runtime/fuzz/core/faults.def"
-  }
-  Link.push_back(S.file("program.o"));
-  if (IsLibFuzzer)
-    append_range(Link, libFuzzerHarnessInputs(S));
-  else
-    Link.push_back(S.file("harness.o"));
-  Link.insert(Link.end(), {"-lm", "-pthread", "-o", S.file("program")});
+  append_range(Link, Checks);
+  Link.insert(Link.end(), {S.file("program.o"), "-o", S.file("program")});
+  append_range(Link, harnessLinkerInputs(S, How));
   return S.link(Link, Failure);
 }
 
@@ -285,8 +296,7 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
   const WorkLimits &Work = S.workLimits();
   // The mutator for external input controls the length itself.
   const bool IsTask = S.T.Facts.IsVerificationTask,
-             ReadsInput = !IsTask &&
-                          !findNondeterminism(S.T, S.file("program.o")).empty();
+             ReadsInput = !IsTask && readsInput(S);
   LibFuzzerRun Run = {S.file("program"), S.Done.Corpora,
                       ReadsInput ? MaxProgramInputBytes : MaxUsualInputBytes};
   Run.Seed = Work.Seed;

@@ -76,15 +76,27 @@ std::string findUnportableExternal(const std::string &Object);
 /// Returns the flags for compiling a program that will be linked with the
 /// fuzzing harness, runtime/fuzz/program/fuzz.c.
 std::vector<std::string> fuzzedProgramFlags();
+
+enum class FuzzSanitizer { None, Address, Memory };
+
+/// How the program for a fuzzing harness was compiled.
+struct HarnessOptions {
+  FuzzSanitizer Sanitizer = FuzzSanitizer::None;
+  bool IsForAFL = false;
+  bool ChecksUndefined = false; ///< With UndefinedBehaviorSanitizer.
+  bool SeeksHangs = false;
+};
+
 /// Compiles the fuzzing harness, runtime/fuzz/program/fuzz.c, to the session
 /// file harness.o. The program must already be compiled to program.o, because
 /// the harness's configuration depends on it. On error, sets \p Failure and
 /// returns false.
 bool compileHarness(Session &S, llvm::StringRef Compiler,
-                    llvm::ArrayRef<std::string> More, Answer &Failure);
-/// Returns the linker's arguments for libFuzzer, harness.o and the modules that
-/// it needs.
-std::vector<std::string> libFuzzerHarnessInputs(Session &S);
+                    const HarnessOptions &How, Answer &Failure);
+/// Returns the linker's arguments for harness.o and all that it needs. They
+/// must follow the program's objects.
+std::vector<std::string> harnessLinkerInputs(Session &S,
+                                             const HarnessOptions &How);
 
 } // namespace transver
 

@@ -36,7 +36,7 @@ static bool readsExternalInput(const Session &S) {
   });
 }
 
-/// Encodes an execution, as runtime/fuzz/program/fuzz-input.h specifies, in
+/// Encodes an execution, as runtime/fuzz/program/input.h specifies, in
 /// which standard input and every file contain \p Sample. If \p HasArgument,
 /// the only argument is the name of a file.
 static std::string encodeProgramSample(StringRef Sample, bool HasArgument) {

@@ -294,10 +294,9 @@ bool findByCorpus(const CheckRequest &Request, StringRef Goals,
     return false;
   if (!compileHarness(S, P.T.Clang, {}, Failure))
     return false;
-  std::vector<std::string> Link = {P.T.Clang, "-w", S.file("program.o"),
-                                   S.file("goals.o")};
-  append_range(Link, libFuzzerHarnessInputs(S));
-  Link.insert(Link.end(), {"-lm", "-pthread", "-o", S.file("program")});
+  std::vector<std::string> Link = {P.T.Clang,         "-w", S.file("program.o"),
+                                   S.file("goals.o"), "-o", S.file("program")};
+  append_range(Link, harnessLinkerInputs(S, {}));
   if (!S.link(Link, Failure))
     return false;
   // Copy the corpus into the session's directory, because other files are not

@@ -32,7 +32,7 @@ struct ProgramInputs {
   bool NeedsDirectory = false;
 };
 
-/// Reads the inputs that runtime/fuzz/program/fuzz-input.h has written to \p
+/// Reads the inputs that runtime/fuzz/program/environment.h has written to \p
 /// Dir.
 std::optional<ProgramInputs> readProgramInputs(llvm::StringRef Dir);
 

@@ -460,7 +460,7 @@ CompilerResult FuzzBuild::linkFuzzer() {
 #include "runtime/fuzz/core/faults.def"
 #include "runtime/fuzz/library/wrapped.def"
       "-Wl,--whole-archive", besideDriver("libtransver_supervisor.a"),
-      "-Wl,--no-whole-archive", besideDriver("libtransver_fuzz.a")};
+      "-Wl,--no-whole-archive"};
   append_range(Flags, comparisonLogFlags());
   if (hasHangDetector())
     append_range(Flags, hangLinkerFlags());

@@ -62,7 +62,7 @@ struct FuzzingRound {
   /// The directory of the inputs that all rounds share.
   std::string Corpus;
   /// The failures that merely end an execution
-  /// (runtime/fuzz/program/fuzz-sites.h).
+  /// (runtime/fuzz/program/findings.h).
   std::vector<std::string> KnownSites;
 };
 

@@ -28,7 +28,7 @@ struct FuzzingProgress {
   bool IsGrowing = false;
   TRANSVER_FIELDS(Executions, Edges, IsGrowing)
 
-  /// Reads the file that runtime/fuzz/program/fuzz-progress.h updates. A
+  /// Reads the file that runtime/fuzz/program/progress.h describes. A
   /// missing file means no progress.
   static FuzzingProgress read(llvm::StringRef Path);
   /// Adds the work on another build of the same program.

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps libFuzzer's allocations out of the C library's heap, which core/reset.h restores after
- * each execution. Part of fuzz.c, if there is no sanitizer. */
-#ifndef TRANSVER_FUZZER_HEAP_H
-#define TRANSVER_FUZZER_HEAP_H
+#include "heap.h"
+#include "execution.h"
+#include "program.h"
+#include <string.h>
+#include <sys/mman.h>
 
 void *__libc_malloc(size_t size);
 void *__libc_realloc(void *block, size_t size);
@@ -22,7 +23,7 @@ static struct block_header *header_of(void *block) {
 }
 
 static void *heap_malloc(size_t size) {
-  if (!arena || is_executing)
+  if (!arena || tv_execution.is_running)
     return __libc_malloc(size);
   unsigned order = 4;
   while (order < ARENA_ORDER && 1u << order < size)
@@ -64,7 +65,6 @@ API void *malloc(size_t) __attribute__((alias("heap_malloc")));
 API void *realloc(void *, size_t) __attribute__((alias("heap_realloc")));
 API void free(void *) __attribute__((alias("heap_free")));
 
-/* Returns whether the program's heap can be reset without affecting libFuzzer. */
 static int separate_heaps(void) {
   void *volatile linked[] = {malloc, realloc, free};
   if (linked[0] != heap_malloc || linked[1] != heap_realloc || linked[2] != heap_free)
@@ -76,4 +76,4 @@ static int separate_heaps(void) {
   return arena != 0;
 }
 
-#endif
+const struct heap tv_arena_heap = {.separate = separate_heaps};

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Resets a sanitizer's heap, which no snapshot can restore, by freeing what an execution has
- * allocated. Part of fuzz.c. */
-#ifndef TRANSVER_SANITIZER_HEAP_H
-#define TRANSVER_SANITIZER_HEAP_H
+#include "heap.h"
+#include "../core/reset.h"
+#include "execution.h"
+#include "program.h"
+#include <malloc.h>
+#include <string.h>
+#include <sys/mman.h>
 
 int __sanitizer_get_ownership(const volatile void *block);
 int __sanitizer_install_malloc_and_free_hooks(void (*)(const volatile void *, size_t),
@@ -16,15 +19,15 @@ enum { MAX_BLOCKS = 1 << 20, MAX_LARGE_BLOCKS = 256, LARGE_SIZE = 8 << 20 };
 
 static void *blocks[MAX_BLOCKS];
 static unsigned block_count;
-static volatile int is_overdue; /* the execution ends after its next allocation */
 
 static void on_malloc(const volatile void *block, size_t size) {
   (void)size;
-  if (!is_executing)
+  if (!tv_execution.is_running)
     return;
+  tv_execution.has_allocated = 1;
   blocks[block_count++] = (void *)block;
-  if (block_count == MAX_BLOCKS || is_overdue)
-    give_up();
+  if (block_count == MAX_BLOCKS || tv_execution.is_overdue)
+    tv_abandon_execution();
 }
 static void on_free(const volatile void *block) { (void)block; }
 
@@ -43,18 +46,16 @@ static size_t size_if_large(const void *block) {
       return large_blocks[i].size;
   return 0;
 }
-static int is_large(size_t size) { return is_executing && size >= LARGE_SIZE; }
+static int is_large(size_t size) { return tv_execution.is_running && size >= LARGE_SIZE; }
 
 API void *__wrap_malloc(size_t size) {
   if (!is_large(size))
     return __real_malloc(size);
   if (large_count == MAX_LARGE_BLOCKS)
-    give_up();
+    tv_abandon_execution();
   void *block = mmap(0, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-#ifdef TRANSVER_NO_OOM
-  if (block == MAP_FAILED)
-    give_up();
-#endif
+  if (block == MAP_FAILED && tv_fuzzed.assumes_memory)
+    tv_abandon_execution();
   if (block == MAP_FAILED)
     return 0;
   large_blocks[large_count].size = size;
@@ -90,7 +91,6 @@ static void free_blocks(void) {
       __real_free(blocks[block_count - 1]);
   for (; large_count; large_count--)
     munmap(large_blocks[large_count - 1].at, large_blocks[large_count - 1].size);
-  is_overdue = 0;
 }
 
 static int points_to_heap(struct tv_section s) {
@@ -100,10 +100,9 @@ static int points_to_heap(struct tv_section s) {
   return 0;
 }
 
-/* Returns whether the program's heap can be reset, which excludes the blocks of constructors. */
 static int separate_heaps(void) {
   return !points_to_heap(tv_sections[0]) && !points_to_heap(tv_sections[1]) &&
          __sanitizer_install_malloc_and_free_hooks(on_malloc, on_free);
 }
 
-#endif
+const struct heap tv_sanitizer_heap = {.separate = separate_heaps, .reset = free_blocks};

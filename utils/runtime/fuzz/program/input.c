@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "input.h"
+#include "progress.h"
+#include <ctype.h>
+#include <string.h>
+
+enum { HEADER = 3 };
+
+void tv_set_field(struct field *field, const void *text, size_t size) {
+  field->size = size < MAX_TEXT ? (unsigned)size : MAX_TEXT - 1;
+  memcpy(field->text, text, field->size);
+  field->text[field->size] = 0;
+}
+
+void tv_unpack_fields(struct fields *f, const unsigned char *data, size_t size) {
+  const unsigned char *end = data + size;
+  f->arguments = size > 0 ? data[0] % (MAX_STRINGS + 1) : 0;
+  f->variables = size > 1 ? data[1] % (MAX_VARIABLES + 1) : 0;
+  f->are_missing = size > 1 && data[1] >= 128;
+  f->is_single_part = size > 1 && (data[1] & 64);
+  size_t choices = size > 2 ? data[2] : 0;
+  data += size < HEADER ? size : HEADER;
+  if (choices > (size_t)(end - data))
+    choices = (size_t)(end - data);
+  tv_set_field(&f->choices, data, choices);
+  data += choices;
+  for (unsigned i = 0; i < f->arguments + f->variables; i++) {
+    size_t length = strnlen((const char *)data, (size_t)(end - data));
+    tv_set_field(&f->strings[i], data, length);
+    data += length + (data + length < end);
+  }
+  tv_set_field(&f->text, data, (size_t)(end - data));
+}
+
+size_t tv_pack_fields(const struct fields *f, unsigned char *data, size_t capacity) {
+  unsigned strings = f->arguments + f->variables;
+  size_t size = HEADER + f->choices.size + f->text.size;
+  for (unsigned i = 0; i < strings; i++)
+    size += f->strings[i].size + 1;
+  if (size > capacity)
+    return 0;
+  *data++ = (unsigned char)f->arguments;
+  *data++ =
+      (unsigned char)(f->variables + (f->are_missing ? 128 : 0) + (f->is_single_part ? 64 : 0));
+  *data++ = (unsigned char)f->choices.size;
+  memcpy(data, f->choices.text, f->choices.size);
+  data += f->choices.size;
+  for (unsigned i = 0; i < strings; i++) {
+    memcpy(data, f->strings[i].text, f->strings[i].size);
+    data += f->strings[i].size;
+    *data++ = 0;
+  }
+  memcpy(data, f->text.text, f->text.size);
+  return size;
+}
+
+void tv_replace_text(struct field *field, unsigned at, unsigned size, const char *other,
+                     unsigned other_size) {
+  static char copy[MAX_TEXT];
+  if (field->size - size + other_size >= MAX_TEXT)
+    return;
+  memcpy(copy, other, other_size); /* OTHER may point into the field */
+  memmove(field->text + at + other_size, field->text + at + size, field->size - at - size);
+  memcpy(field->text + at, copy, other_size);
+  field->size += other_size - size;
+  field->text[field->size] = 0;
+}
+
+void tv_remove_argument(struct fields *f, unsigned at) {
+  unsigned following = f->arguments + f->variables - at - 1;
+  memmove(&f->strings[at], &f->strings[at + 1], following * sizeof *f->strings);
+  f->arguments--;
+}
+
+void tv_minimize_fields(const unsigned char *data, size_t size, long milliseconds,
+                        int (*fails)(const unsigned char *, size_t)) {
+  static struct fields best, other;
+  static unsigned char packed[MAX_PACKED];
+  unsigned left = 600;
+  const long long end = tv_clock_milliseconds() + milliseconds;
+  tv_unpack_fields(&best, data, size);
+#define TRY(change)                                                                 \
+  (left && tv_clock_milliseconds() <= end && (other = best, (change), --left) &&    \
+   (size = tv_pack_fields(&other, packed, sizeof packed)) && fails(packed, size) && \
+   (best = other, 1))
+  for (unsigned i = best.arguments; i-- > 0;)
+    (void)TRY(tv_remove_argument(&other, i));
+  while (best.variables && TRY(other.variables--))
+    ;
+  if (best.are_missing)
+    (void)TRY(other.are_missing = 0);
+  for (unsigned i = 0; i <= best.arguments + best.variables; i++) {
+    struct field *from = i ? &best.strings[i - 1] : &best.text;
+    struct field *to = i ? &other.strings[i - 1] : &other.text;
+    for (unsigned step = from->size; step; step /= 2)
+      for (unsigned at = 0; at < from->size;) {
+        unsigned length = from->size - at < step ? from->size - at : step;
+        if (!TRY(tv_replace_text(to, at, length, "", 0)))
+          at += step;
+        if (!left)
+          break;
+      }
+    for (unsigned at = 0; at < from->size; at++)
+      if (!isprint((unsigned char)from->text[at]) && from->text[at] != '\n')
+        (void)TRY(to->text[at] = 'a');
+  }
+#undef TRY
+}
