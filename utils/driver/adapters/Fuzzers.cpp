@@ -327,12 +327,9 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
        // page faults, and the frames to collect after each execution.
        "ASAN" + Options +
            ":halt_on_error=0:quarantine_size_mb=16:max_uar_stack_size_log=16"});
-  ProcessStatus E;
-  superviseLibFuzzer(Run, [&](ArrayRef<std::string> Command) {
-    E = S.runProgram(Command, Environment, 0,
-                     /*HasShadow=*/Sanitizer != FuzzSanitizer::None);
-    return AfterFuzzer::Stop; // This runtime replaces a dead process itself.
-  });
+  const ProcessStatus E =
+      S.runProgram(Run.command(), Environment, 0,
+                   /*HasShadow=*/Sanitizer != FuzzSanitizer::None);
   keepProgramCorpus(S, S.Done.Corpora.front());
   if (Round)
     copyCorpus(S.Done.Corpora.front(), Round->Corpus, MaxProgramInputBytes);

@@ -314,10 +314,7 @@ bool findByCorpus(const CheckRequest &Request, StringRef Goals,
   LibFuzzerRun Run = {
       S.file("program"), {Inputs}, /*MaxInputBytes=*/4096, /*Runs=*/0};
   Run.Tuning = {"-timeout=1000", "-rss_limit_mb=0"};
-  superviseLibFuzzer(Run, [&](ArrayRef<std::string> Command) {
-    S.runProgram(Command, {"TRANSVER_REACHED=" + P.Reached});
-    return AfterFuzzer::Stop;
-  });
+  S.runProgram(Run.command(), {"TRANSVER_REACHED=" + P.Reached});
   return collect(P, Found);
 }
 

@@ -9,21 +9,15 @@ using namespace llvm;
 
 namespace transver {
 
-void superviseLibFuzzer(
-    const LibFuzzerRun &Run,
-    function_ref<AfterFuzzer(ArrayRef<std::string>)> Launch) {
-  for (unsigned Seed = Run.Seed;; Seed += Run.SeedStep) {
-    std::vector<std::string> Command = {
-        Run.Executable, "-detect_leaks=0", "-verbosity=0",
-        "-seed=" + utostr(Seed), "-max_len=" + utostr(Run.MaxInputBytes)};
-    if (Run.Runs != WorkLimits::Unlimited)
-      Command.push_back("-runs=" +
-                        utostr(std::min<unsigned>(Run.Runs, INT_MAX)));
-    append_range(Command, Run.Tuning);
-    append_range(Command, Run.Corpora);
-    if (Launch(Command) == AfterFuzzer::Stop)
-      return;
-  }
+std::vector<std::string> LibFuzzerRun::command() const {
+  std::vector<std::string> Command = {Executable, "-detect_leaks=0",
+                                      "-verbosity=0", "-seed=" + utostr(Seed),
+                                      "-max_len=" + utostr(MaxInputBytes)};
+  if (Runs != WorkLimits::Unlimited)
+    Command.push_back("-runs=" + utostr(std::min<unsigned>(Runs, INT_MAX)));
+  append_range(Command, Tuning);
+  append_range(Command, Corpora);
+  return Command;
 }
 
 std::vector<std::string> comparisonLogFlags() {

@@ -1,8 +1,9 @@
 //===- LibFuzzer.h - Running libFuzzer --------------------------*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// Programs and libraries have different input formats and runtimes, but both
-// are libFuzzer executables whose runtime handles timeouts and leaks itself.
+// Programs and libraries have different input formats, but both are libFuzzer
+// executables that handle timeouts, leaks and dead processes themselves. They
+// share the modules in runtime/fuzz/core.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,21 +21,14 @@ struct LibFuzzerRun {
   /// Directories of inputs. New inputs are written to the first.
   std::vector<std::string> Corpora;
   size_t MaxInputBytes;
-  /// The executions of one process. With 0, it only runs the corpora.
+  /// With 0, it only runs the corpora.
   unsigned Runs = WorkLimits::Unlimited;
-  /// The seed of the first process, and its increment for each further one.
-  unsigned Seed = 1, SeedStep = 1;
+  unsigned Seed = 1;
   std::vector<std::string> Tuning = {}; ///< More flags of libFuzzer.
+
+  /// Returns its command line, which must run in the sandbox.
+  std::vector<std::string> command() const;
 };
-
-enum class AfterFuzzer { Stop, Restart };
-
-/// Starts processes of \p Run, one after the other, until \p Launch returns
-/// Stop. \p Launch must run its command in the sandbox.
-void superviseLibFuzzer(
-    const LibFuzzerRun &Run,
-    llvm::function_ref<AfterFuzzer(llvm::ArrayRef<std::string> Command)>
-        Launch);
 
 /// Returns the linker flags for the log of comparisons
 /// (runtime/fuzz/core/comparisons.h).

@@ -319,10 +319,9 @@ private:
       Logs[I] = Runs[I].valid() ? Runs[I].get() : "";
   }
 
-  /// Runs one fuzzer, and restarts it when it dies. Returns its last output.
+  /// Runs one fuzzer, and returns its output.
   std::string work(size_t Index) const {
     const WorkLimits &Work = Options.Within.Work;
-    const bool IsLimited = Work.Runs != WorkLimits::Unlimited;
     LibFuzzerRun Run = {Build.fuzzer(),
                         {Build.writable("corpus"), Dir.file("seeds")},
                         MaxInputBytes};
@@ -330,10 +329,9 @@ private:
       ProgramSeeds.wait();
       Run.Corpora.push_back(Dir.file("program-seeds"));
     }
-    if (IsLimited)
+    if (Work.Runs != WorkLimits::Unlimited)
       Run.Runs = Work.Runs / Workers.size() + 1;
     Run.Seed = Work.Seed * Workers.size() + Index;
-    Run.SeedStep = Workers.size();
     Run.Tuning = {"-timeout=0",
                   "-close_fd_mask=3",
                   "-print_funcs=0",
@@ -342,24 +340,11 @@ private:
                   "-reload=4",
                   "-entropic_scale_per_exec_time=1"};
     // libFuzzer's entropic schedule takes time quadratic in the corpus's size.
-    // For a change, the supervisor chooses most inputs anyway.
+    // For a change, the worker chooses most inputs anyway.
     if (L.IsLarge || Options.Reviewed)
       Run.Tuning.push_back("-entropic=0");
-    std::string Log;
-    uint64_t Before = 0;
-    superviseLibFuzzer(Run, [&](ArrayRef<std::string> Command) {
-      ProcessStatus Status;
-      std::tie(Status, Log) =
-          runFuzzer(Command, Index, "worker" + utostr(Index), End);
-      const uint64_t Executions = readState().Workers[Index].Executions;
-      return Stop || isOver(End) ||
-                     Executions == std::exchange(Before, Executions) ||
-                     (IsLimited &&
-                      (Status.exitedWith(0) || Executions >= Run.Runs))
-                 ? AfterFuzzer::Stop
-                 : AfterFuzzer::Restart;
-    });
-    return Log;
+    return runFuzzer(Run.command(), Index, "worker" + utostr(Index), End)
+        .second;
   }
 
   bool isStalled() {

@@ -1,7 +1,7 @@
 //===- Candidate.h - From a failing execution to a reproducer ---*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// The supervisor (utils/runtime/fuzz/library) writes a trace of each new fault:
+// A worker (utils/runtime/fuzz/library) writes a trace of each new fault:
 //
 //   fault KIND SITE CHOICE
 //   step NAME                     begins a step; then for each draw one of

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "processes.h"
 #include "../core/reset.h"
+#include "../core/supervisor.h"
 #include "environment.h"
 #include "execution.h"
 #include "findings.h"
@@ -10,19 +11,17 @@
 #include "progress.h"
 #include "text.h"
 #include "values.h"
-#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 enum { MAX_RESTARTS = 5 };
 static long long end_of_round = LLONG_MAX; /* in milliseconds */
 static int has_run_limit; /* the result should not depend on the speed of the machine */
-static int to_parent, from_parent, null_file;
+static int null_file;
 
 static void set_input(const unsigned char *data, size_t size) {
   tv_shared->size = size < sizeof tv_shared->data ? size : sizeof tv_shared->data;
@@ -44,13 +43,6 @@ static _Noreturn void run_input(void) {
   tv_start_execution();
 }
 
-static int wait_for(pid_t child) {
-  int status = 0;
-  while (waitpid(child, &status, 0) < 0 && errno == EINTR)
-    ;
-  return WIFEXITED(status) ? WEXITSTATUS(status) : 2;
-}
-
 /* Returns whether this input causes a violation in a new process. */
 static int fails(const unsigned char *data, size_t size) {
   set_input(data, size);
@@ -64,7 +56,7 @@ static int fails(const unsigned char *data, size_t size) {
     setpgid(0, 0);
     run_input();
   }
-  const int status = wait_for(child);
+  const int status = tv_wait_for_child(child);
   kill(-child, SIGKILL); /* kill any processes that the child started */
   return status == FOUND_STATUS;
 }
@@ -96,72 +88,28 @@ static void run_in_process(void) {
   tv_shared->is_running = 0;
 }
 
-static void run_in_new_process(void) {
-  char answer;
-  if (write(to_parent, "", 1) != 1 || read(from_parent, &answer, 1) != 1)
-    _exit(2);
-  tv_receive_coverage();
-}
-
-/* Adds CHANGE to the value of libFuzzer's option NAME, which stays positive. */
-static void adjust_option(char **options, const char *name, long change) {
-  for (; change && *options; options++)
-    if (strncmp(*options, name, strlen(name)) == 0) {
-      const long long value = atoll(*options + strlen(name)) + change;
-      (void)!asprintf(options, "%s%lld", name, value > 0 ? value : 1);
-    }
-}
-
-static void require(int succeeded) {
-  if (succeeded)
-    return;
-  perror("transver: cannot start the fuzzer");
-  _exit(2);
-}
-
-/* Returns only in a new child, with the number of earlier ones. */
-static int fork_fuzzer(void) {
-  for (int restarts = 0;; restarts++) {
-    int requests[2], answers[2];
-    require(!pipe2(requests, O_CLOEXEC) && !pipe2(answers, O_CLOEXEC));
-    const pid_t fuzzer = fork();
-    require(fuzzer >= 0);
-    close(requests[fuzzer != 0]);
-    close(answers[fuzzer == 0]);
-    if (fuzzer == 0) {
-      to_parent = requests[1];
-      from_parent = answers[0];
-      return restarts;
-    }
-    for (char request; read(requests[0], &request, 1) == 1; (void)!write(answers[1], "", 1))
-      exit_if_input_fails();
-    close(requests[0]);
-    close(answers[1]);
-    const int status = wait_for(fuzzer);
-    if (tv_shared->is_running)
-      exit_if_input_fails();
-    else if (status == 0 || restarts >= MAX_RESTARTS)
-      _exit(status);
-  }
+static int replaces_child(int status, unsigned restarts) {
+  if (!tv_shared->is_running)
+    return status != 0 && restarts < MAX_RESTARTS;
+  exit_if_input_fails();
+  return 1;
 }
 
 int LLVMFuzzerInitialize(int *count, char ***options) {
-  for (int i = 0; i < *count; i++)
-    has_run_limit |= strncmp((*options)[i], "-runs=", strlen("-runs=")) == 0;
+  (void)count;
+  has_run_limit = tv_fuzzer_option(*options, "-runs=") >= 0;
   null_file = open("/dev/null", O_RDWR | O_CLOEXEC);
-  require(null_file >= 0 && tv_open_progress() &&
-          (!tv_fuzzed.reads_input || tv_create_directory()));
+  tv_require_to_start(null_file >= 0 && tv_open_progress() &&
+                      (!tv_fuzzed.reads_input || tv_create_directory()));
   tv_known_sites = getenv("TRANSVER_KNOWN");
   if (getenv("TRANSVER_SECONDS"))
     end_of_round = tv_clock_milliseconds() + 1000 * atoll(getenv("TRANSVER_SECONDS"));
   tv_shared->comparisons.code_end = UINTPTR_MAX;
   tv_shared->comparisons.informs_libfuzzer = 1;
-  const int restarts = fork_fuzzer();
+  const unsigned restarts = tv_supervise(
+      *options, (struct tv_supervision){&tv_shared->runs, replaces_child, exit_if_input_fails});
   if (tv_fuzzed.reads_input)
     tv_empty_directory();
-  adjust_option(*options, "-seed=", restarts);
-  adjust_option(*options, "-runs=", -tv_shared->runs);
-  adjust_option(*options, "-max_total_time=", restarts ? tv_shared->begun - time(0) : 0);
   tv_execution.is_persistent =
       restarts < MAX_RESTARTS && tv_fuzzed.heap && tv_fuzzed.heap->separate();
   return 0;
@@ -171,10 +119,12 @@ int tv_execute_input(const unsigned char *data, size_t size, uint64_t limit) {
   const long timeouts = tv_shared->timeouts;
   tv_comparison_limit = limit;
   set_input(data, size);
-  if (tv_execution.is_persistent)
+  if (tv_execution.is_persistent) {
     run_in_process();
-  else
-    run_in_new_process();
+  } else {
+    tv_ask_supervisor();
+    tv_receive_coverage();
+  }
   if (tv_shared->timeouts != timeouts) {
     tv_progress->timeouts++;
     if (tv_fuzzed.reports_timeout && !timeouts && save_input("TRANSVER_SLOW") && !tv_known_sites)

@@ -23,7 +23,8 @@ extern struct shared {
   int is_endless; /* the violation found is non-termination */
   time_t begun;
   long long hang_check_time; /* in milliseconds */
-  long runs, timeouts;
+  uint64_t runs;
+  long timeouts;
   char site[MAX_SITE]; /* of the violation found (findings.h) */
   size_t size;
   unsigned char data[MAX_PACKED]; /* the current input */

@@ -33,7 +33,7 @@ void tv_forget_values(void) { at = given_count = 0; }
 
 void tv_limit_values(void) {
   enum { SURPLUS_PER_RUN = 200, INITIAL_SURPLUS = 1 << 21 };
-  max_surplus = surplus < INITIAL_SURPLUS + 2LL * SURPLUS_PER_RUN * tv_shared->runs
+  max_surplus = surplus < INITIAL_SURPLUS + 2 * SURPLUS_PER_RUN * (long long)tv_shared->runs
                     ? LLONG_MAX
                     : surplus + SURPLUS_PER_RUN;
 }

@@ -10,6 +10,7 @@
 #include "../core/comparisons.h"
 #include "../core/faults.h"
 #include "../core/reset.h"
+#include "../core/supervisor.h"
 #include "shared-state.h"
 #include <dlfcn.h>
 #include <execinfo.h>
@@ -378,6 +379,17 @@ static void avoid_fatal_inputs(void) {
       suspended_until[i] = UINT_MAX;
 }
 
+static long long max_executions; /* Of this worker, or -1. */
+
+/* A child that has executed nothing would fare no better the next time. */
+static int replaces_child(int status, unsigned restarts) {
+  static uint64_t before;
+  const int has_executed = worker->Executions != before;
+  (void)restarts;
+  before = worker->Executions;
+  return has_executed && (max_executions < 0 || (status && before < (uint64_t)max_executions));
+}
+
 __attribute__((weak)) void tv_initialize_targets(int *argc, char ***argv);
 
 int LLVMFuzzerInitialize(int *argc, char ***argv) {
@@ -393,6 +405,9 @@ int LLVMFuzzerInitialize(int *argc, char ***argv) {
   close(file); /* The library may take any integer argument for a descriptor. */
   worker = &campaign->Progress.Workers[atoi(getenv("TRANSVER_WORKER"))];
   mode = worker->Mode;
+  max_executions = tv_fuzzer_option(*argv, "-runs=");
+  if (!getenv("TRANSVER_PROBES"))
+    tv_supervise(*argv, (struct tv_supervision){&worker->Executions, replaces_child, NULL});
   if (mode == CampaignFuzzTargets)
     tv_initialize_targets(argc, argv);
   return 0;
@@ -446,7 +461,7 @@ static void wait_for_turn(void) {
 }
 
 /* Mappings and the C library's allocations accumulate. If the processes together exceed their
- * limit, the largest exits, and the driver restarts it. A small one would gain too little. */
+ * limit, the largest exits, and its supervisor replaces it. A small one would gain too little. */
 static void limit_memory(void) {
   enum { SMALL_MEGABYTES = 400 };
   struct rusage usage;
