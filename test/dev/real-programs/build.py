@@ -102,7 +102,7 @@ def step(what, entry, folder, env, args):
 def outcome(text, folder, env, told=""):
     """Returns the output lines without monitor reports and without the parts that vary between runs."""
     # A report may appear in the middle of an output line, and ctest prefixes each line with the test number.
-    for line in [*map(re.escape, sorted(set(told.splitlines()), key=len, reverse=True)), r"transver: \d+ violations?"]:
+    for line in [*map(re.escape, sorted(set(told.splitlines()) - {""}, key=len, reverse=True)), r"transver: \d+ violations?"]:
         text = re.sub(rf"(?m)^(\d+: )?{line}\n|{line}\n(\d+: )?", "", text)
     for compiler in env["CC"], env["CC"].split()[0], env["TRANSVER_CLANG"]:
         text = text.replace(compiler, "CC")
