@@ -21,7 +21,7 @@ transver, clang, *names = sys.argv[1:]
 
 def ask(file, properties, flags, options=()):
     words = [word for name in properties for word in ("--property", name)]
-    done = subprocess.run([transver, "check", "--cross-check=no", "--engine", "shapes", "--timelimit", "5m", *words, *options, file, "--", "-w", *flags],
+    done = subprocess.run([transver, "check", "--cross-check=no", "--malloc=never-fails", "--engine", "shapes", "--timelimit", "5m", *words, *options, file, "--", "-w", *flags],
                           capture_output=True, text=True)
     return done.returncode, done.stdout + done.stderr
 
