@@ -237,8 +237,8 @@ public:
   Code modelLimit(const llvm::Twine &Bound, const Code &Pointer = {}) {
     if (!MayBeLinked)
       return {};
-    const Code Input = c::cast("void", Any.Before.input("int", "int")),
-               Name = Bound.str();
+    Code Input = c::cast("void", Any.Before.input("int", "int")),
+         Name = Bound.str();
     if (!HasBounds)
       return Input;
     Any.Before.add(c::statements("extern void $0($1) __attribute__((weak));",

@@ -265,6 +265,7 @@ bool isFuzzingSchedules(const Task &T) { return bool(T.Prepared.Analyse); }
 /// all with a short period, and random ones with more and more rare switches.
 bool writeScheduleSeeds(Session &S, Answer &Failure) {
   constexpr unsigned Periodic = 128, All = 192, Length = 512;
+  // NOLINTNEXTLINE(bugprone-random-generator-seed): every run gets the same seeds.
   std::minstd_rand Random;
   for (unsigned Seed = 2; Seed < All; ++Seed) {
     std::string Choices;
