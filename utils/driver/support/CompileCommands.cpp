@@ -48,10 +48,9 @@ constexpr char InputFiles[] = "*.c *.i *.s *.S *.o *.cc *.cpp *.cxx *.C";
 /// Returns the file that \p Path names for a process in \p Dir. There, `..` leaves the
 /// target of a link, and not the link.
 std::string resolve(StringRef Path, StringRef Dir) {
-  const std::string Plain = absolutePath(Path, Dir),
-                    Whole =
-                        (sys::path::is_absolute(Path) ? Path : Dir + "/" + Path)
-                            .str();
+  std::string Plain = absolutePath(Path, Dir);
+  const std::string Whole =
+      (sys::path::is_absolute(Path) ? Path : Dir + "/" + Path).str();
   const size_t Up = StringRef(Whole + "/").rfind("/../");
   if (Up == StringRef::npos)
     return Plain;
