@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/CompileCommands.h"
+#include "driver/support/Arguments.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
