@@ -3,7 +3,7 @@
 
 #include "driver/inference/Search.h"
 #include "driver/inference/Argument.h"
-#include "driver/inference/RankingSynthesis.h"
+#include "driver/inference/RankingCandidates.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;

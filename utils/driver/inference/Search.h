@@ -6,7 +6,7 @@
 // from those seen in executions, the invariant is strengthened to exclude it
 // (InvariantLearner.h). Otherwise the path is taken to be feasible: a conjunct
 // is dropped, the ranking function must cover one more iteration
-// (RankingSynthesis.h), or the error may be reachable. When the search is
+// (RankingCandidates.h), or the error may be reachable. When the search is
 // stuck, it allows richer guesses.
 //
 // Soundness does not depend on these heuristics. The proof is a single program

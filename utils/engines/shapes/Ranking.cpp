@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "engines/shapes/Ranking.h"
+#include "shared/LexicographicOrder.h"
 #include "shared/code/Code.h"
 #include "support/ModelCode.h"
 
@@ -216,9 +217,9 @@ void Ranking::end(const State &S, CutPoint At, size_t Begun) {
   for (const auto &[Slot, Now] : measure(S, At))
     if (const Value *Before = S.frame(Begun).find(Slot)) {
       const Interval Step = S.numbers().bounds(Now - Before->N);
-      Changes[Slot] = (Step.Lo < 0 ? Decreases : 0) |
-                      (Step.contains(0) ? Stays : 0) |
-                      (Step.Hi > 0 ? Increases : 0);
+      Changes[Slot] = (Step.Lo < 0 ? MeasureDecreases : 0) |
+                      (Step.contains(0) ? MeasureStays : 0) |
+                      (Step.Hi > 0 ? MeasureIncreases : 0);
     }
   All[At].Seen.insert(std::move(Changes));
 }
@@ -240,12 +241,11 @@ std::string Ranking::progressIn(const State &S) {
 
 /// Exports the lexicographic ranking function Order as a transition invariant,
 /// if all its measures are C expressions.
-void Ranking::exportRanking(const LoopInfo &Of,
-                            ArrayRef<std::pair<StringRef, Change>> Order,
+void Ranking::exportRanking(const LoopInfo &Of, ArrayRef<Candidate> Order,
                             const Stmt *Loop, LoopHeads &Heads) {
   c::Code Text;
   std::vector<const VarDecl *> Roots;
-  for (const auto &[Name, Way] : llvm::reverse(Order)) {
+  for (const auto &[Name, Slot, Increases] : llvm::reverse(Order)) {
     const VarDecl *Root = Of.Names.lookup(Name.ltrim("(*").take_until(
         [](char C) { return StringRef(".-)").contains(C); }));
     if (!Root || Name.contains(' '))
@@ -253,9 +253,41 @@ void Ranking::exportRanking(const LoopInfo &Of,
     Roots.push_back(Root);
     Text =
         c::quote(Text.empty() ? "$0 $1 $2" : "$0 $1 $2 || ($0 == $2 && ($3))",
-                 Name, Way == Decreases ? "<" : ">", earlier(Name), Text);
+                 Name, Increases ? ">" : "<", earlier(Name), Text);
   }
   Heads.setTransitionInvariant(Loop, Text.str(), Roots, /*IsMonotone=*/false);
+}
+
+std::optional<std::vector<Ranking::Candidate>>
+Ranking::findRanking(const LoopInfo &Of) {
+  std::vector<Candidate> Candidates;
+  for (const auto &[Name, Slot] : Of.Measures) {
+    Candidates.push_back({Name, Slot, /*Increases=*/false});
+    // Only memory bounds a growing number of nodes, and running out of it does not
+    // count as termination.
+    if (!StringRef(Name).contains("number of nodes"))
+      Candidates.push_back({Name, Slot, /*Increases=*/true});
+  }
+  const auto Iterations = llvm::to_vector<0>(llvm::make_pointer_range(Of.Seen));
+  const auto Order = findLexicographicOrder(
+      Candidates.size(), Iterations.size(),
+      [&](size_t C, size_t I) -> unsigned {
+        const auto Found = Iterations[I]->find(Candidates[C].Slot);
+        if (Found == Iterations[I]->end())
+          return MeasureDecreases | MeasureStays | MeasureIncreases;
+        const unsigned Change = Found->second;
+        return !Candidates[C].Increases
+                   ? Change
+                   : (Change & MeasureIncreases ? MeasureDecreases : 0) |
+                         (Change & MeasureStays) |
+                         (Change & MeasureDecreases ? MeasureIncreases : 0);
+      });
+  if (!Order)
+    return std::nullopt;
+  std::vector<Candidate> Chosen;
+  for (const size_t C : *Order)
+    Chosen.push_back(Candidates[C]);
+  return Chosen;
 }
 
 void Ranking::conclude(LoopHeads *Export) {
@@ -264,52 +296,24 @@ void Ranking::conclude(LoopHeads *Export) {
     const bool IsLoop = At.first->Loops.count(At.second);
     Ctx.CurrentLoc = IsLoop ? Automaton.Locations[At.second].Where
                             : Automaton.Function->getLocation();
-    std::vector<std::map<unsigned, uint8_t>> Left(Each.Seen.begin(),
-                                                  Each.Seen.end());
+    const std::optional<std::vector<Candidate>> Order = findRanking(Each);
+    if (!Order)
+      return Ctx.reportAlarm(
+          MayDiverge, IsLoop
+                          ? "no ranking function was found for this loop"
+                          : "no ranking function was found for this recursion");
     std::string Reason;
-    std::vector<std::pair<StringRef, Change>> Order;
-    while (!Left.empty()) {
-      size_t Max = 0;
-      std::pair<unsigned, Change> Best;
-      StringRef Name;
-      for (const auto &[Description, Slot] : Each.Measures)
-        for (const Change Way : {Decreases, Increases}) {
-          size_t Count = 0;
-          bool IsOneWay = true;
-          for (const auto &Changes : Left) {
-            const auto Found = Changes.find(Slot);
-            IsOneWay &=
-                Found != Changes.end() && !(Found->second & ~(Way | Stays));
-            Count += IsOneWay && Found->second == Way;
-          }
-          // Do not accept a growing number of nodes as a ranking function. It
-          // is bounded only by the available memory, and running out of memory
-          // does not count as termination.
-          if (IsOneWay && Count > Max &&
-              (Way == Decreases ||
-               Description.find("number of nodes") == std::string::npos))
-            Max = Count, Best = {Slot, Way}, Name = Description;
-        }
-      if (!Max)
-        return Ctx.reportAlarm(
-            MayDiverge,
-            IsLoop ? "no ranking function was found for this loop"
-                   : "no ranking function was found for this recursion");
-      llvm::erase_if(Left, [&](const auto &Changes) {
-        return Changes.at(Best.first) == Best.second;
-      });
-      Order.emplace_back(Name, Best.second);
+    for (const auto &[Name, Slot, Increases] : *Order) {
       Reason += Reason.empty() ? "" : ", or else ";
       Reason += Name.contains("__model_taken")
                     ? "input is consumed"
-                    : Name.str() + (Best.second == Decreases ? " decreases"
-                                                             : " increases");
+                    : Name.str() + (Increases ? " increases" : " decreases");
     }
     // Skip `do` loops: exported invariants are attached to the loop condition,
     // and in a `do` loop the condition is not at the loop head.
     if (const Stmt *Loop = Automaton.Locations[At.second].Loop;
         Export && IsLoop && Loop && !isa<DoStmt>(Loop))
-      exportRanking(Each, Order, Loop, *Export);
+      exportRanking(Each, *Order, Loop, *Export);
     if (!Reason.empty() && !isModelCode(*Automaton.Function))
       Ctx.Result.TerminationArguments.push_back(
           Reason + (IsLoop ? " in each iteration" : " in each call") +

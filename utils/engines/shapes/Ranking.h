@@ -7,10 +7,9 @@
 // the measures are saved in ghost slots. At its end they are compared with
 // their new values.
 //
-// A loop terminates if some measure is monotonic, another one is monotonic in
-// the iterations that may leave the first unchanged, and so on until no
-// iteration remains: a lexicographic ranking function (Alias, Darte, Feautrier
-// and Gonnord, 2010). Recursive calls are treated like iterations. Integers
+// A loop terminates if some measures, or their negations, form a lexicographic
+// ranking function for all abstract iterations (shared/LexicographicOrder.h).
+// Recursive calls are treated like iterations. Integers
 // wrap around in this analysis, so the argument does not assume the absence of
 // overflow.
 //
@@ -55,22 +54,26 @@ public:
   void conclude(LoopHeads *Export);
 
 private:
-  enum Change : uint8_t { Decreases = 1, Stays = 2, Increases = 4 };
+  /// A measure that decreases, or one that increases.
+  struct Candidate {
+    llvm::StringRef Name;
+    unsigned Slot;
+    bool Increases;
+  };
   struct LoopInfo {
     llvm::MapVector<std::string, unsigned, std::map<std::string, unsigned>>
         Measures;
     llvm::StringMap<const clang::VarDecl *> Names;
     /// The ways in which an iteration was seen to change the candidate ranking
     /// functions. Each entry maps the frame slot of a candidate to a bit mask
-    /// of Change values. A candidate that is missing from an entry may change
+    /// of MeasureChange. A candidate that is missing from an entry may change
     /// arbitrarily.
     std::set<std::map<unsigned, uint8_t>> Seen;
   };
 
-  static void
-  exportRanking(const LoopInfo &Of,
-                llvm::ArrayRef<std::pair<llvm::StringRef, Change>> Order,
-                const clang::Stmt *Loop, LoopHeads &Heads);
+  static std::optional<std::vector<Candidate>> findRanking(const LoopInfo &Of);
+  static void exportRanking(const LoopInfo &Of, llvm::ArrayRef<Candidate> Order,
+                            const clang::Stmt *Loop, LoopHeads &Heads);
   /// Evaluates the candidate ranking functions of \p At in the state \p S. The
   /// result is keyed by the frame slot in which each value is saved.
   std::map<unsigned, LinearExpr> measure(const State &S, CutPoint At);

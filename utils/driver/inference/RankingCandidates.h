@@ -1,17 +1,15 @@
-//===- RankingSynthesis.h - Ranking functions from samples ------*- C++ -*-===//
+//===- RankingCandidates.h - Guessing ranking functions -----------*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// Greedily builds a lexicographic ranking function (Alias et al., SAS 2010).
-// The candidates are differences of compared values, variables, and sums of
-// these. A candidate that never increases accounts for the iterations in which
-// it decreases; the next component must account for the rest. Each has a lower
+// The candidates are differences of compared values, variables, and sums of these.
+// shared/LexicographicOrder.h combines those that fit the samples. Each has a lower
 // bound near 0 rather than the minimum of its type, so that a loop that exits
 // only through overflow is not proved to terminate.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_INFERENCE_RANKINGSYNTHESIS_H
-#define TRANSVER_DRIVER_INFERENCE_RANKINGSYNTHESIS_H
+#ifndef TRANSVER_DRIVER_INFERENCE_RANKINGCANDIDATES_H
+#define TRANSVER_DRIVER_INFERENCE_RANKINGCANDIDATES_H
 
 #include "shared/sketch/Fill.h"
 

@@ -1,7 +1,8 @@
-//===- RankingSynthesis.cpp - Ranking functions from samples --------------===//
+//===- RankingCandidates.cpp - Guessing ranking functions -----------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "driver/inference/RankingSynthesis.h"
+#include "driver/inference/RankingCandidates.h"
+#include "shared/LexicographicOrder.h"
 
 using namespace llvm;
 
@@ -121,47 +122,22 @@ struct Iteration {
   Sample Before, After;
 };
 
-bool decreasesIn(const Ranking &O, const Iteration &R) {
-  for (const Measure &M : O)
-    if (M.in(R.After) != M.in(R.Before))
-      return M.in(R.After) < M.in(R.Before);
-  return false;
-}
-
-std::optional<Ranking> greedily(ArrayRef<Measure> From,
-                                ArrayRef<Iteration> Iterations) {
+std::optional<Ranking> fitTo(ArrayRef<Iteration> Iterations,
+                             ArrayRef<Measure> From) {
   constexpr size_t Longest = 6;
+  const auto Order = findLexicographicOrder(
+      From.size(), Iterations.size(), [&](size_t C, size_t I) {
+        const Number By =
+            From[C].in(Iterations[I].Before) - From[C].in(Iterations[I].After);
+        return By > 0   ? MeasureDecreases
+               : By < 0 ? MeasureIncreases
+                        : MeasureStays;
+      });
+  if (!Order || Order->size() > Longest)
+    return std::nullopt;
   Ranking Found;
-  for (std::vector<Iteration> Left = Iterations; !Left.empty();) {
-    const Measure *Best = nullptr;
-    size_t Most = 0;
-    for (const Measure &M : From) {
-      size_t Decreases = 0;
-      if (Most < Left.size() &&
-          all_of(
-              Left,
-              [&](const Iteration &R) {
-                const Number By = M.in(R.Before) - M.in(R.After);
-                Decreases += By > 0;
-                return By >= 0;
-              }) &&
-          Decreases > Most)
-        Best = &M, Most = Decreases;
-    }
-    if (!Best || Found.size() == Longest)
-      return {};
-    Found.push_back(*Best);
-    erase_if(Left, [&](const Iteration &R) {
-      return Best->in(R.After) < Best->in(R.Before);
-    });
-  }
-  for (size_t I = Found.size(); I-- > 0;) {
-    Ranking Fewer = Found;
-    Fewer.erase(Fewer.begin() + I);
-    if (all_of(Iterations,
-               [&](const Iteration &R) { return decreasesIn(Fewer, R); }))
-      Found = std::move(Fewer);
-  }
+  for (const size_t C : *Order)
+    Found.push_back(From[C]);
   return Found;
 }
 
@@ -190,7 +166,7 @@ std::optional<Ranking> findRanking(const CutPoint &P, ArrayRef<Sample> Seen,
     E == Effort::Plain   ? From.addPlain()
     : E == Effort::Pairs ? From.addPairs()
                          : From.addRest();
-    if (std::optional<Ranking> Found = greedily(From.All, Iterations);
+    if (std::optional<Ranking> Found = fitTo(Iterations, From.All);
         Found && (!Best || Found->size() < Best->size()))
       Best = std::move(Found);
   }
