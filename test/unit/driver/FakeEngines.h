@@ -12,22 +12,22 @@ namespace transver {
 /// An engine that has only a name and capabilities.
 class FakeEngine final : public Engine {
 public:
-  FakeEngine(const char *Name, bool Proves, bool IsTester,
+  FakeEngine(const char *Name, Technique Method,
              Priority Scheduling = Priority::Normal)
       : Engine(Name, "") {
-    Caps.Proves = Proves;
-    Caps.IsTester = IsTester;
+    Caps.Method = Method;
     Caps.Scheduling = Scheduling;
   }
   Answer run(llvm::StringRef, Session &) const override { return {}; }
   operator EngineInstance() const { return {this, "", name().str()}; }
 };
 
-inline const FakeEngine Verifier("verifier", true, false),
-    OtherVerifier("other", true, false), Fuzzer("fuzzer", false, true),
-    Enumerator("enumerator", true, true),
-    Analyzer("analyzer", true, false, Priority::Early),
-    Fallback("fallback", true, false, Priority::Fallback);
+inline const FakeEngine Verifier("verifier", Technique::Analysis),
+    OtherVerifier("other", Technique::Analysis),
+    Fuzzer("fuzzer", Technique::Fuzzing),
+    Enumerator("enumerator", Technique::Enumeration),
+    Analyzer("analyzer", Technique::Analysis, Priority::Early),
+    Fallback("fallback", Technique::Analysis, Priority::Fallback);
 
 /// A clock that advances only in sleep() and advance(), without blocking.
 class FakeClock : public SchedulerClock {

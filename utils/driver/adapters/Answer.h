@@ -38,6 +38,8 @@ struct EngineAlarm {
   std::string Doubt;
   std::vector<Input> Inputs;
   bool HasInputs = false;
+  /// Inputs lacks the nondeterministic choices of the instrumentation.
+  bool OmitsChoices = false;
   /// Reruns the engine to obtain inputs that may be missing from this alarm.
   /// Null if the inputs are complete.
   std::function<ProcessStatus(class Session &, EngineAlarm &)> Again;

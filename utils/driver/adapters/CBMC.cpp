@@ -410,6 +410,7 @@ Answer runCBMC(StringRef Program, Session &S) {
         const ProcessStatus E = S.run(Whole);
         const StringRef Log = S.log();
         A = {};
+        A.OmitsChoices = true;
         if (E.Termination == ProcessStatus::How::Exited)
           (void)readTrace(Log, violated(T, Log), A);
         return E;
@@ -488,21 +489,19 @@ public:
       : Engine("cbmc", "bounded model checking; proves programs whose loops "
                        "unwind completely") {
     Caps.Profile = "cbmc";
-    Caps.Components = UsesCBMC;
     Caps.DataModels = DataModelSupport::Embedded;
-    Caps.ProvesTermination = true;
-    Caps.ChecksModelLimits = true;
-    Caps.HandlesImplicitCalls = true;
-    Caps.OmitsChoices = true;
-    Caps.FindsShallowBugs = true;
-    Caps.EnablesPreconditionSearch = true;
-    Caps.HasPartialResults = true;
-    Caps.VerifiesSlices = true;
+    Caps.Covers = CoversEndlessRuns | CoversModelLimits | CoversImplicitCalls;
+    Caps.Components = UsesCBMC;
+    Caps.Scheduling = Priority::Leading;
+    Caps.InChain = ChainSupport::PartialResults;
   }
 
   std::string locate() const override { return findCBMC(); }
   Answer run(StringRef Executable, Session &S) const override {
-    return runCBMC(Executable, S);
+    Answer A = runCBMC(Executable, S);
+    if (A.alarm())
+      A.alarm()->OmitsChoices = true;
+    return A;
   }
 
 private:
@@ -544,7 +543,7 @@ std::vector<std::string> allocationFlags(const Task &T) {
 Error addCBMCOptions(const Preparation &In, const Task &T,
                      std::vector<std::string> &Options) {
   // Track one nondeterministically chosen allocation. This is cheaper but can
-  // cause false alarms, which replay filters out (Capabilities::OmitsChoices).
+  // cause false alarms, which replay filters out (EngineAlarm::OmitsChoices).
   if (none_of(In.Program.PluginArgs,
               [](StringRef Option) { return Option.consume_front("blocks="); }))
     Options.push_back("blocks=1");

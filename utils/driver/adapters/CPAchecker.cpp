@@ -248,7 +248,7 @@ class CPAcheckerEngine final : public Engine {
 public:
   CPAcheckerEngine() : Engine("cpachecker", "predicate and value analysis") {
     Caps.Profile = "cpachecker";
-    Caps.HasPartialResults = true;
+    Caps.InChain = ChainSupport::PartialResults;
   }
 
   std::string locate() const override {

@@ -133,7 +133,7 @@ public:
   UserCommandEngine() : Engine("engine-command", "the user's command") {
     // The user is responsible for configuring the tool to fit the program.
     Caps.DataModels = DataModelSupport::Any;
-    Caps.HandlesImplicitCalls = true;
+    Caps.Covers = CoversImplicitCalls;
     // The command may be CBMC, also behind a script.
     Caps.Components = UsesCBMC;
   }

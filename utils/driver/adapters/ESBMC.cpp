@@ -101,7 +101,7 @@ public:
   ESBMCEngine() : Engine("esbmc", "bounded model checking with SMT") {
     Caps.Profile = "esbmc";
     Caps.DataModels = DataModelSupport::UnsignedChar;
-    Caps.HasPartialResults = true;
+    Caps.InChain = ChainSupport::PartialResults;
   }
 
   std::string locate() const override {

@@ -13,7 +13,7 @@ using namespace llvm;
 namespace transver {
 
 std::string Engine::checkDataModel(const Task &T) const {
-  if (Caps.IsTester || Caps.DataModels == DataModelSupport::Any)
+  if (Caps.isTester() || Caps.DataModels == DataModelSupport::Any)
     return {};
   if (isBareMetal(targetOfFlags(T.Flags)) && T.Facts.HasVolatile &&
       !T.Linked.HasModels)

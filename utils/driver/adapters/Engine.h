@@ -45,13 +45,42 @@ enum class DataModelSupport {
   Any
 };
 
-/// When the scheduler runs an engine that does not execute the program.
+/// How an engine decides.
+enum class Technique {
+  Analysis,    ///< It reasons about the program, and may prove it.
+  Enumeration, ///< It executes the program, and proves it by trying all inputs.
+  /// It executes the program, and proves nothing. It cannot choose which allocation
+  /// to monitor, so its program monitors all.
+  Fuzzing
+};
+
+/// When the scheduler runs an engine beside others.
 enum class Priority {
   Normal,
-  /// The engine finishes quickly, so it runs together with the testers.
+  /// It finishes quickly, so it runs together with the testers.
   Early,
-  /// Other engines usually answer sooner, so this one starts after a delay.
-  Fallback
+  /// It finds shallow bugs first, so it has a head start on programs without input.
+  Leading,
+  /// Other engines usually answer sooner, so it starts after a delay.
+  Fallback,
+  /// It runs only on large programs.
+  LargePrograms
+};
+
+/// What `transver chain` can learn from an engine that does not finish.
+enum class ChainSupport {
+  None,          ///< The engine cannot work on a residual program.
+  GoalByGoal,    ///< The chain asks it about each goal separately.
+  PartialResults ///< It records them in Session::Done.
+};
+
+/// What many verifiers ignore without a warning. Where a program has one of these, a
+/// proof counts only if the engine covers it (Skipped.h), or refuses such a proof itself.
+enum ProofCoverage : unsigned {
+  CoversEndlessRuns = 1, ///< A proof also shows that every execution ends.
+  CoversModelLimits = 2, ///< Executions that exceed a bound of a library model.
+  CoversImplicitCalls = 4, ///< Constructors, destructors and cleanup functions.
+  CoversAssembly = 8
 };
 
 /// The components that several engines may rely on for their proofs. A bug in
@@ -72,48 +101,19 @@ struct Capabilities {
   /// For InputKind::Sketch, the plugin option that generates the sketch.
   const char *SketchOption = nullptr;
   DataModelSupport DataModels = DataModelSupport::Default;
-  Priority Scheduling = Priority::Normal;
+  Technique Method = Technique::Analysis;
+  unsigned Covers = 0;     ///< A set of ProofCoverage.
   unsigned Components = 0; ///< A set of SharedComponent.
+  Priority Scheduling = Priority::Normal;
+  ChainSupport InChain = ChainSupport::GoalByGoal;
+  bool IsDefault = true; ///< `--engine auto` selects it if it is installed.
 
-  /// `--engine auto` selects the engine if it is installed.
-  bool IsDefault = true;
-  bool Proves = true;    ///< The engine can answer with an EngineProof.
-  bool IsTester = false; ///< The engine compiles and executes the program.
-  /// The engine's proofs also show that every execution terminates.
-  bool ProvesTermination = false;
-  /// The engine itself refuses a proof if an execution exceeds a bound of a
-  /// library model.
-  bool ChecksModelLimits = false;
-  /// The engine does not silently skip constructors, destructors and cleanup
-  /// functions.
-  bool HandlesImplicitCalls = false;
-  /// The engine's proofs state what they assume about inline assembly.
-  bool HandlesAssembly = false;
-  /// The engine's counterexamples contain only the program's inputs, and not
-  /// the nondeterministic choices of the instrumentation.
-  bool OmitsChoices = false;
-  /// If this engine is selected, `check --entry` uses bounded model checking to
-  /// search for the preconditions of the function.
-  bool EnablesPreconditionSearch = false;
-  /// The `slice` engine runs this engine on its slices.
-  bool VerifiesSlices = false;
-  /// In a program without external input, the engine tends to find a violation
-  /// first.
-  bool FindsShallowBugs = false;
-  /// The engine supports EngineOptions::Round.
-  bool FuzzesInRounds = false;
-  /// For smaller source files, the engine runs only if no other is selected.
-  unsigned MinSourceBytes = 0;
-  /// The engine can work on a residual program in `transver chain`.
-  bool RunsInChain = true;
-  /// The engine records partial results in Session::Done. Otherwise `transver
-  /// chain` queries it for each goal separately.
-  bool HasPartialResults = false;
-
-  /// Returns true if the engine executes the program and cannot prove
-  /// properties. Such an engine cannot choose nondeterministically which
-  /// allocation to monitor, so its program monitors all allocations.
-  bool isFuzzer() const { return IsTester && !Proves; }
+  bool covers(ProofCoverage What) const { return Covers & What; }
+  bool proves() const { return Method != Technique::Fuzzing; }
+  bool isTester() const { return Method != Technique::Analysis; }
+  bool isFuzzer() const { return Method == Technique::Fuzzing; }
+  /// That one also tests libraries, and supports EngineOptions::Round.
+  bool isDefaultFuzzer() const { return isFuzzer() && IsDefault; }
 };
 
 /// The material from which Engine::prepare() generates an engine's input. The

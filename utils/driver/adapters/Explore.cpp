@@ -382,11 +382,10 @@ public:
   ExploreEngine()
       : Engine("explore",
                "executes the program for combinations of small inputs") {
-    Caps.IsTester = true;
+    Caps.Method = Technique::Enumeration;
+    Caps.Covers = CoversEndlessRuns | CoversModelLimits;
     Caps.Components = UsesExecution;
-    Caps.ChecksModelLimits = true;
-    Caps.HasPartialResults = true;
-    Caps.ProvesTermination = true;
+    Caps.InChain = ChainSupport::PartialResults;
   }
 
   Answer run(StringRef Executable, Session &S) const override {

@@ -425,11 +425,9 @@ class LibFuzzerEngine final : public Engine {
 public:
   LibFuzzerEngine()
       : Engine("libfuzzer", "coverage-guided fuzzing with Clang's fuzzer") {
-    Caps.FuzzesInRounds = true;
-    Caps.IsTester = true;
-    Caps.ChecksModelLimits = true;
-    Caps.HasPartialResults = true;
-    Caps.Proves = false;
+    Caps.Method = Technique::Fuzzing;
+    Caps.Covers = CoversModelLimits;
+    Caps.InChain = ChainSupport::PartialResults;
   }
 
   Error prepare(const Preparation &In, Task &T) const override {
@@ -453,10 +451,9 @@ public:
 class AFLEngine final : public Engine {
 public:
   AFLEngine() : Engine("afl++", "coverage-guided fuzzing") {
-    Caps.IsTester = true;
-    Caps.ChecksModelLimits = true;
-    Caps.HasPartialResults = true;
-    Caps.Proves = false;
+    Caps.Method = Technique::Fuzzing;
+    Caps.Covers = CoversModelLimits;
+    Caps.InChain = ChainSupport::PartialResults;
     Caps.IsDefault = false; // AFL++ would duplicate libFuzzer's work.
   }
 

@@ -38,7 +38,7 @@ public:
     Caps.DataModels = DataModelSupport::Any;
     Caps.IsDefault = false;
     Caps.Components = UsesValueAnalysis;
-    Caps.HasPartialResults = true;
+    Caps.InChain = ChainSupport::PartialResults;
   }
 
   bool supports(const Task &T) const override {

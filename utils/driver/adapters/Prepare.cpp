@@ -65,7 +65,8 @@ Error addAllocatorChecks(const Preparation &In,
 /// the engine also proves termination.
 static std::string proofCaveat(const Capabilities &Caps, const Task &T,
                                const Claim &Soundness) {
-  const bool IsCovered = Soundness.IfRunsEnd && Caps.ProvesTermination &&
+  const bool IsCovered = Soundness.IfRunsEnd &&
+                         Caps.covers(CoversEndlessRuns) &&
                          !T.Facts.HasThreads && !T.Facts.HasConstructors;
   return IsCovered ? "" : Soundness.Refusal;
 }

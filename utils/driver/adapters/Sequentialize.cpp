@@ -87,8 +87,7 @@ public:
                "CBMC on a sequential encoding of the threads") {
     Caps.Profile = cbmcEngine().capabilities().Profile;
     Caps.DataModels = DataModelSupport::Embedded;
-    Caps.ChecksModelLimits = true;
-    Caps.OmitsChoices = true;
+    Caps.Covers = CoversModelLimits;
     Caps.Components = UsesCBMC;
   }
 

@@ -183,9 +183,7 @@ public:
     Caps.Input = InputKind::Source;
     Caps.DataModels = DataModelSupport::Any;
     Caps.Scheduling = Priority::Early;
-    Caps.ProvesTermination = true;
-    Caps.ChecksModelLimits = true;
-    Caps.VerifiesSlices = true;
+    Caps.Covers = CoversEndlessRuns | CoversModelLimits;
     Caps.Components = UsesShapes;
   }
 

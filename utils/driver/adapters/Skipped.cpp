@@ -38,7 +38,7 @@ const Warning Warnings[] = {
 } // namespace
 
 bool mustFailAtBounds(const Engine &E, Task &T) {
-  if (E.capabilities().ChecksModelLimits)
+  if (E.capabilities().covers(CoversModelLimits))
     return false;
   T.Prepared.FailsAtBounds = !T.Facts.ModelLimits.empty();
   if (T.Prepared.FailsAtBounds)
@@ -58,14 +58,14 @@ static std::string findSkippedCode(const Engine &E, const Task &T,
   // functions, so consult the program facts instead of the log. CBMC's adapter
   // makes this check itself, and engines that compile the program execute these
   // functions.
-  if (!E.capabilities().HandlesImplicitCalls && HasImplicitCalls(T.Facts) &&
-      HasImplicitCalls(Own))
+  if (!E.capabilities().covers(CoversImplicitCalls) &&
+      HasImplicitCalls(T.Facts) && HasImplicitCalls(Own))
     return "the engine ignores the program's constructor, destructor or "
            "cleanup functions";
-  if (!E.capabilities().ChecksModelLimits && !T.Prepared.FailsAtBounds &&
-      !Own.ModelLimits.empty())
+  if (!E.capabilities().covers(CoversModelLimits) &&
+      !T.Prepared.FailsAtBounds && !Own.ModelLimits.empty())
     return describeModelLimit(Own.ModelLimits.front());
-  if (T.Facts.HasAssembly && !E.capabilities().HandlesAssembly)
+  if (T.Facts.HasAssembly && !E.capabilities().covers(CoversAssembly))
     return "the engine ignores the program's inline assembly, renamed symbols "
            "or start-up hooks";
   auto Lines = splitNonEmpty(Log, '\n');
@@ -84,7 +84,7 @@ static std::string findSkippedCode(const Engine &E, const Task &T,
 }
 
 Answer unlessSkipped(Answer A, const Engine &E, const Session &S) {
-  if (!A.proof() || E.capabilities().IsTester ||
+  if (!A.proof() || E.capabilities().isTester() ||
       E.capabilities().Input == InputKind::Source)
     return A;
   const std::string Skipped = findSkippedCode(E, S.T, S.log());

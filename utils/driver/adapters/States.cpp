@@ -100,9 +100,9 @@ public:
   StatesEngine()
       : Engine("states",
                "executes a program with few inputs from each of its states") {
-    Caps.IsTester = true;
+    Caps.Method = Technique::Enumeration;
     Caps.Components = UsesExecution;
-    Caps.RunsInChain = false;
+    Caps.InChain = ChainSupport::None;
     Caps.Scheduling = Priority::Fallback;
   }
 

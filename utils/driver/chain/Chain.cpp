@@ -250,7 +250,7 @@ std::string Chain::passOn(unsigned I, const std::string &Given,
   if (!Found.Bounds.empty())
     Note = "; verified " + summaryOf(Found);
   if (!Done.Corpora.empty() && any_of(Rest, [](const Link &L) {
-        return !L.Producer.capabilities().Proves;
+        return !L.Producer.capabilities().proves();
       })) {
     Arguments Its = Args;
     Its.Files = {ForTesters};
@@ -363,7 +363,7 @@ Answer Chain::runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
     return Answer::unknown(DataModelError);
   if (!E.supports(T))
     return Answer::unknown("the engine does not support this property");
-  T.Program = E.capabilities().Proves ? ForVerifiers : ForTesters;
+  T.Program = E.capabilities().proves() ? ForVerifiers : ForTesters;
   Session S(T, directoryOf(I), Its);
   if (std::optional<Answer> A =
           E.analyzeGoals(L.Producer.Program, S, Done.Found)) {
@@ -371,7 +371,8 @@ Answer Chain::runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
       Done = {};
     return unlessSkipped(*A, E, S);
   }
-  Answer A = T.Options.IsFollowed && !E.capabilities().HasPartialResults &&
+  Answer A = T.Options.IsFollowed &&
+                     E.capabilities().InChain == ChainSupport::GoalByGoal &&
                      usesConditions()
                  ? runPerGoal(L, I, T, Its, Done.Found)
                  : runQuery(AllGoals, E, L.Producer.Program, T, directoryOf(I),
@@ -490,7 +491,7 @@ EngineResult Chain::runOnSource(const Engine &E, EngineResult F,
 /// of the residual program. Returns true and sets \p F if that decides.
 bool Chain::decidesSlices(unsigned I, Limits Its, EngineResult &F) {
   if (!(Reducer.empty() || Reducer == "slice") ||
-      !F.Producer.capabilities().VerifiesSlices)
+      !verifiesSlices(*F.Producer.E))
     return false;
   Its.Deadline -= (Its.Deadline - Clock::now()) / 3;
   EngineResult Sliced =

@@ -374,7 +374,7 @@ int Checker::check(ArrayRef<size_t> Indices,
   // The bug search lets no allocation fail. A fuzzer never finishes, so it joins only
   // the provers that may take as long.
   if (Fuzzer && any_of(Own.Engines, [](const EngineInstance &E) {
-        return !E.capabilities().IsTester &&
+        return !E.capabilities().isTester() &&
                E.capabilities().Scheduling != Priority::Early;
       })) {
     Own.Engines.push_back(*Fuzzer);
@@ -428,7 +428,7 @@ int Checker::repeatQuery(ArrayRef<size_t> Indices, CheckOptions Own,
 
 std::future<BugSearchSummary> Checker::startBugSearch() {
   const auto Found = find_if(W.Engines, [](const EngineInstance &E) {
-    return E.capabilities().FuzzesInRounds;
+    return E.capabilities().isDefaultFuzzer();
   });
   if (Found == W.Engines.end() || isJoint() || Request.hasEntry())
     return {};

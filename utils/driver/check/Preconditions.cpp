@@ -442,7 +442,7 @@ int PreconditionSearch::open(const ProgramOptions &Source) {
     return Status;
   if (!holdsTrivially(Plain.Report) &&
       any_of(W.Engines, [](const EngineInstance &C) {
-        return C.capabilities().EnablesPreconditionSearch;
+        return C.Program == cbmcEngine().locate();
       }))
     Search.emplace(Quiet, Plain, Known, Property, Dir, Within);
   Before = listDirectory(Dir.path());

@@ -29,7 +29,7 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
       return false;
     // Some engines require the property's automaton, but a chain passes on only
     // the instrumented program.
-    if (!L.Producer.capabilities().RunsInChain)
+    if (L.Producer.capabilities().InChain == ChainSupport::None)
       return reportFailure("'" + Engine +
                            "' cannot be used in a chain; use it with 'check'");
     Links.push_back(std::move(L));

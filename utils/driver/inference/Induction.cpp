@@ -93,8 +93,7 @@ public:
       : SketchEngine("ranking",
                      "termination proofs by ranking functions (needs CBMC)",
                      "loop-abstraction=search") {
-    Caps.EnablesPreconditionSearch = true;
-    Caps.RunsInChain = false;
+    Caps.InChain = ChainSupport::None;
   }
 
   bool supports(const Task &T) const override {
@@ -110,10 +109,7 @@ public:
   InvariantsEngine()
       : SketchEngine("invariants",
                      "proofs by inductive invariants (needs CBMC)",
-                     "loop-abstraction=search") {
-    Caps.VerifiesSlices = true;
-    Caps.EnablesPreconditionSearch = true;
-  }
+                     "loop-abstraction=search") {}
 
   bool supports(const Task &T) const override {
     return !T.Property.ChecksLiveness;

@@ -235,7 +235,7 @@ public:
                      "loop-abstraction=recurrent-set") {
     // Most infinite loops repeat a state, which other engines find sooner.
     Caps.Scheduling = Priority::Fallback;
-    Caps.RunsInChain = false;
+    Caps.InChain = ChainSupport::None;
   }
 
   bool supports(const Task &T) const override {

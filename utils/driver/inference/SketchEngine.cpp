@@ -16,8 +16,7 @@ SketchEngine::SketchEngine(const char *Name, const char *Description,
   Caps.SketchOption = SketchOption;
   Caps.Components = UsesCBMC;
   Caps.DataModels = DataModelSupport::Embedded;
-  Caps.ChecksModelLimits = true;
-  Caps.HandlesImplicitCalls = true;
+  Caps.Covers = CoversModelLimits | CoversImplicitCalls;
 }
 
 std::string SketchEngine::locate() const { return cbmcEngine().locate(); }

@@ -120,8 +120,7 @@ std::vector<std::string> replayOptions(const EngineResult &F) {
     Options.push_back("environment=repeats");
   // These engines report only the program's inputs, so the replayed program
   // must not read the instrumentation's choices from them.
-  if (F.Producer.capabilities().isFuzzer() ||
-      F.Producer.capabilities().OmitsChoices)
+  if (F.Producer.capabilities().isFuzzer() || F.Reply.alarm()->OmitsChoices)
     Options.push_back("choices=none");
   return Options;
 }

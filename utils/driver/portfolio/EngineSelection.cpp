@@ -11,9 +11,6 @@ using namespace llvm;
 
 namespace transver {
 
-#define ENGINE(FUNCTION) const Engine &FUNCTION();
-#include "driver/portfolio/Engines.def"
-
 std::vector<const Engine *> allEngines() {
   return {
 #define ENGINE(FUNCTION) &FUNCTION(),
@@ -36,7 +33,7 @@ const EngineGroup EngineGroups[] = {
      [](const Capabilities &Caps) { return Caps.IsDefault; }},
     {"preconditions", "the default engines without libfuzzer",
      [](const Capabilities &Caps) {
-       return Caps.IsDefault && !Caps.FuzzesInRounds;
+       return Caps.IsDefault && !Caps.isFuzzer();
      }},
     {"none", "only the static analyses and loops",
      [](const Capabilities &) { return false; }}};
@@ -79,7 +76,7 @@ bool chooseEngine(StringRef Name, EngineInstance &Found) {
     return reportFailure(
         "the engine '" + Name +
         "' was not found in PATH; install it or omit --engine");
-  return !Found.E->capabilities().IsTester || getSandboxError().empty() ||
+  return !Found.E->capabilities().isTester() || getSandboxError().empty() ||
          reportFailure("the engine '" + Name +
                        "' is unavailable: " + getSandboxError());
 }
@@ -148,7 +145,7 @@ bool EngineSelection::locate(std::vector<EngineInstance> &Found) const {
          Found.empty() ? "engine-command"
                        : "engine-command-" + std::to_string(Found.size() + 1)});
   for (const auto &[E, IsNamed, IsNative] : Choices) {
-    if (!IsNamed && (E->locate().empty() || (E->capabilities().IsTester &&
+    if (!IsNamed && (E->locate().empty() || (E->capabilities().isTester() &&
                                              !getSandboxError().empty())))
       continue;
     EngineInstance &Instance = Found.emplace_back();
@@ -162,7 +159,7 @@ bool EngineSelection::locate(std::vector<EngineInstance> &Found) const {
 
 bool EngineSelection::hasFuzzer() const {
   return any_of(Choices, [](const Choice &C) {
-    return C.E->capabilities().FuzzesInRounds;
+    return C.E->capabilities().isDefaultFuzzer();
   });
 }
 

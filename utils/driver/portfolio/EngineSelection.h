@@ -39,6 +39,9 @@ struct EngineInstance {
   const Capabilities &capabilities() const { return E->capabilities(); }
 };
 
+#define ENGINE(FUNCTION) const Engine &FUNCTION();
+#include "driver/portfolio/Engines.def"
+
 /// Returns all engines, including those that are not installed.
 std::vector<const Engine *> allEngines();
 

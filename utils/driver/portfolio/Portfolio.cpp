@@ -23,6 +23,9 @@ using namespace llvm;
 namespace transver {
 namespace {
 
+/// See Priority::LargePrograms.
+constexpr uint64_t LargeProgramBytes = 20000;
+
 /// Returns true if the arguments of the entry function (`--entry`) caused
 /// undefined behavior. That calls for a new precondition, not a longer search.
 bool isBadCall(const Replayed &R) {
@@ -106,7 +109,7 @@ private:
   void conclude(ArrayRef<EngineResult> Results, Verdict &V);
 
   const InstrumentedProgram &programFor(const EngineInstance &Instance) const {
-    return ForTesters && Instance.capabilities().IsTester ? *ForTesters : P;
+    return ForTesters && Instance.capabilities().isTester() ? *ForTesters : P;
   }
   double elapsed() const { return systemClock().now() - Begin; }
 
@@ -142,7 +145,7 @@ private:
 bool Query::prepareForTesters() {
   if (!Options.HasModels || !P.T.Linked.HasModels ||
       none_of(Engines, [](const EngineInstance &E) {
-        return E.capabilities().IsTester;
+        return E.capabilities().isTester();
       }))
     return true;
   ForTesters.emplace().PluginArgs = P.PluginArgs;
@@ -167,8 +170,8 @@ void Query::addProofInstances() {
     return;
   for (size_t I = 0, Count = Engines.size(); I < Count; ++I) {
     const Capabilities &Caps = Engines[I].capabilities();
-    if (Caps.Proves && Caps.Input == InputKind::Instrumented &&
-        !Caps.ProvesTermination) {
+    if (Caps.proves() && Caps.Input == InputKind::Instrumented &&
+        !Caps.covers(CoversEndlessRuns)) {
       Engines.push_back(Engines[I]);
       Engines.back().IsForProof = true;
     }
@@ -199,11 +202,10 @@ void Query::giveHeadStart() {
   const bool Fuzzes = isDrivenByInput(P.T);
   const auto IsCheapest = [&](const EngineInstance &E) {
     return Fuzzes ? E.capabilities().isFuzzer()
-                  : E.capabilities().FindsShallowBugs && !E.IsForProof &&
-                        !E.IsNative;
+                  : E.capabilities().Scheduling == Priority::Leading &&
+                        !E.IsForProof && !E.IsNative;
   };
   if (Source.HasEntry || P.T.Facts.HasThreads || none_of(Engines, IsCheapest) ||
-
       Options.Engines.size() <= Options.Jobs)
     return;
   for (EngineInstance &E : Engines)
@@ -269,7 +271,7 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
   else if (S.left() <= 0)
     A = S.ended(Instance.Name, {ProcessStatus::How::TimedOut, 0, {}});
   Result.Seconds = elapsed();
-  if (!E.capabilities().IsTester && S.left() <= 0)
+  if (!E.capabilities().isTester() && S.left() <= 0)
     IsOutOfTime = true;
   Result.NoProof = T.Prepared.NoProof;
   if (A.proof() && A.proof()->IsUnconditional)
@@ -293,7 +295,7 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
   // the tester tries again and ignores that kind of fault.
   EngineResult Retry = Result;
   std::string RetryDirectory = Directory;
-  while (E.capabilities().IsTester && !isDefinite(Retry.Reply) &&
+  while (E.capabilities().isTester() && !isDefinite(Retry.Reply) &&
          !isBadCall(Retry.Run) && S.left() > 1) {
     if (IsUndefined && !T.Property.UndefinedChecks.empty())
       T.Property.UndefinedChecks.clear();
@@ -317,7 +319,7 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
 
 bool Query::isDecisive(const EngineResult &Result) {
   if (isBadCall(Result.Run) ||
-      (IsRepeated && Result.Producer.capabilities().Proves &&
+      (IsRepeated && Result.Producer.capabilities().proves() &&
        --ProversLeft == 0))
     return true;
   if (Result.Reply.alarm())
@@ -375,7 +377,7 @@ int Query::solve(Verdict &V) {
   // The remaining testers vary only the values of __VERIFIER_nondet_*().
   if (Options.HasBugSearch && isDrivenByInput(P.T))
     erase_if(Engines, [](const EngineInstance &E) {
-      return E.capabilities().IsTester && E.capabilities().Proves;
+      return E.capabilities().Method == Technique::Enumeration;
     });
   if (!prepareForTesters()) {
     const int Status =
@@ -391,13 +393,13 @@ int Query::solve(Verdict &V) {
   for (const std::string &File : Source.Files)
     if (uint64_t Size; !sys::fs::file_size(File, Size))
       SourceBytes += Size;
-  if (Options.Engines.size() > 1)
-    erase_if(Engines, [&](const EngineInstance &E) {
-      return SourceBytes < E.capabilities().MinSourceBytes;
+  if (Options.Engines.size() > 1 && SourceBytes < LargeProgramBytes)
+    erase_if(Engines, [](const EngineInstance &E) {
+      return E.capabilities().Scheduling == Priority::LargePrograms;
     });
   if (IsRepeated) {
     ProversLeft = count_if(Engines, [](const EngineInstance &E) {
-      return E.capabilities().Proves;
+      return E.capabilities().proves();
     });
     if (!ProversLeft)
       return 0;

@@ -32,13 +32,13 @@ Launch planLaunch(const EngineInstance &Instance,
   const Capabilities &Caps = Instance.capabilities();
   if (Caps.Scheduling == Priority::Fallback && All.size() > 1)
     return {/*Nice=*/3, /*Delay=*/1};
-  if (!Caps.IsTester)
+  if (!Caps.isTester())
     return {/*Nice=*/0, Instance.Delay};
   // Testers find violations early or not at all, so they run at a lower
   // priority than verifiers. If there is no verifier, a low priority would only
   // benefit unrelated processes.
   const bool HasVerifier = any_of(All, [](const EngineInstance &Other) {
-    return !Other.capabilities().IsTester &&
+    return !Other.capabilities().isTester() &&
            Other.capabilities().Scheduling != Priority::Early;
   });
   return {/*Nice=*/HasVerifier ? 10 : 2, Instance.Delay};

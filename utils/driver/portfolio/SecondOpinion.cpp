@@ -84,7 +84,7 @@ bool OpinionSeeker::canConfirm(const Engine &E, const Verdict &Proof,
   const auto IsOwn = [&](StringRef Other) {
     return !Other.empty() && (Name.empty() || Name == Other);
   };
-  if (!Caps.Proves || !areIndependent(Proof.DecidedBy, E) ||
+  if (!Caps.proves() || !areIndependent(Proof.DecidedBy, E) ||
       is_contained(Proof.GaveUp, &E))
     return false;
   // Every part of a joint proof must be checked again.
@@ -98,13 +98,13 @@ bool OpinionSeeker::canConfirm(const Engine &E, const Verdict &Proof,
     return true;
   // Static analyses vouch for read-only and initialized memory, which the
   // instrumentation does not check. Only an execution would contradict them.
-  if (!Caps.IsTester &&
-      !(Proof.DecidedBy && Proof.DecidedBy->capabilities().IsTester) &&
+  if (!Caps.isTester() &&
+      !(Proof.DecidedBy && Proof.DecidedBy->capabilities().isTester()) &&
       (IsOwn(automatonForFault("SEGV", P)) ||
        IsOwn(automatonForFault("use-of-uninitialized-value", P))))
     return false;
   return !hasNothingWoven(P.Report, Name) ||
-         (Caps.ProvesTermination && P.T.Property.ChecksOnlyTermination);
+         (Caps.covers(CoversEndlessRuns) && P.T.Property.ChecksOnlyTermination);
 }
 
 void OpinionSeeker::ask(const ProofList &Proofs, InstrumentedProgram &P,
@@ -141,7 +141,7 @@ void OpinionSeeker::ask(const ProofList &Proofs, InstrumentedProgram &P,
 void OpinionSeeker::askOnInstrumented(const ProofList &Proofs, double Seconds) {
   const Engine *First = Proofs[0]->DecidedBy;
   if (Seconds <= 0 || none_of(Options.Engines, [&](const EngineInstance &E) {
-        return E.capabilities().Proves && !analyzesSource(E.E) &&
+        return E.capabilities().proves() && !analyzesSource(E.E) &&
                areIndependent(First, *E.E) &&
                !is_contained(Proofs[0]->GaveUp, E.E);
       }))

@@ -115,7 +115,7 @@ bool SliceSearch::isWorthSplitting(Criterion C, unsigned Size) {
 Answer SliceSearch::verify(Criterion C) {
   CheckOptions Options;
   for (const Engine *E : allEngines())
-    if (E->capabilities().VerifiesSlices && !E->locate().empty() &&
+    if (verifiesSlices(*E) && !E->locate().empty() &&
         (S.T.Options.SliceVerifier.empty() ||
          S.T.Options.SliceVerifier == E->name()))
       Options.Engines.push_back({E, E->locate(), E->name().str()});
@@ -235,11 +235,10 @@ public:
   SliceEngine()
       : Engine("slice", "the other provers, on slices of the program") {
     Caps.DataModels = DataModelSupport::Embedded;
-    Caps.HandlesAssembly = true;
-    Caps.ChecksModelLimits = true;
-    Caps.RunsInChain = false;
+    Caps.Covers = CoversModelLimits | CoversAssembly;
+    Caps.InChain = ChainSupport::None;
     Caps.Components = UsesCBMC | UsesShapes | UsesValueAnalysis;
-    Caps.MinSourceBytes = 20000;
+    Caps.Scheduling = Priority::LargePrograms;
   }
 
   std::string locate() const override { return cbmcEngine().locate(); }
@@ -280,6 +279,11 @@ public:
 };
 
 } // namespace
+
+bool verifiesSlices(const Engine &E) {
+  return &E == &cbmcEngine() || &E == &invariantsEngine() ||
+         &E == &shapesEngine();
+}
 
 const Engine &sliceEngine() { return engineSingleton<SliceEngine>(); }
 

@@ -4,12 +4,12 @@
 #ifndef TRANSVER_DRIVER_PORTFOLIO_SLICING_H
 #define TRANSVER_DRIVER_PORTFOLIO_SLICING_H
 
-#include "driver/adapters/Engine.h"
+#include "driver/portfolio/EngineSelection.h"
 
 namespace transver {
 
-/// Returns the engine that runs other verifiers on slices of the program.
-const Engine &sliceEngine();
+/// Returns true if sliceEngine() runs \p E on the slices of a program.
+bool verifiesSlices(const Engine &E);
 
 } // namespace transver
 

@@ -26,15 +26,15 @@ using EngineFilter = bool (*)(const Capabilities &);
 
 bool isAnyEngine(const Capabilities &) { return true; }
 bool isNoEngine(const Capabilities &) { return false; }
-bool isTester(const Capabilities &Caps) { return Caps.IsTester; }
+bool isTester(const Capabilities &Caps) { return Caps.isTester(); }
 bool isQuick(const Capabilities &Caps) {
-  return Caps.IsTester || Caps.Scheduling == Priority::Early;
+  return Caps.isTester() || Caps.Scheduling == Priority::Early;
 }
 bool isProver(const Capabilities &Caps) {
-  return Caps.Proves && Caps.Scheduling != Priority::Early;
+  return Caps.proves() && Caps.Scheduling != Priority::Early;
 }
 bool isStaticProver(const Capabilities &Caps) {
-  return isProver(Caps) && !Caps.IsTester;
+  return isProver(Caps) && !Caps.isTester();
 }
 
 /// One phase of checking: how the properties are grouped, and which engines

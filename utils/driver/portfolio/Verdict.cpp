@@ -67,9 +67,9 @@ static void listReasons(ArrayRef<EngineResult> Done, Verdict &V) {
   for (const int Turn : {0, 1, 2})
     for (const EngineResult &F : Done) {
       const Inconclusive *Why = F.Reply.open();
-      if (!Why || (Why->IsMinor                         ? 1
-                   : F.Producer.capabilities().IsTester ? 2
-                                                        : 0) != Turn)
+      if (!Why || (Why->IsMinor                           ? 1
+                   : F.Producer.capabilities().isTester() ? 2
+                                                          : 0) != Turn)
         continue;
       if (Why->IsFailure)
         V.Notes.push_back(F.Producer.Name + " failed: " + Why->Reason);
@@ -99,7 +99,7 @@ Verdict decide(ArrayRef<EngineResult> Done, const Caveats &Doubts,
   bool AllFailed = !Done.empty();
   for (const EngineResult &F : Done) {
     assert(F.Producer.E && "a result has no engine");
-    assert((!F.Reply.proof() || F.Producer.capabilities().Proves) &&
+    assert((!F.Reply.proof() || F.Producer.capabilities().proves()) &&
            "a fuzzer claims a proof");
     if (F.Reply.proof() && F.Producer.IsNative)
       Native = &F;
