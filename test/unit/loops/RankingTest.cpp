@@ -14,7 +14,7 @@ struct RankingTest : testing::Test {
     std::vector<Ref> Conditions = {less(number(0), X)};
     return findRanking(S, Conditions, Candidates);
   }
-  static inline Solver S{Deadline::max()};
+  static inline Solver S{/*MaxWork=*/2000000};
   const Ref X = symbol(0, 255), Y = symbol(0, 255), Branch = flag();
 };
 

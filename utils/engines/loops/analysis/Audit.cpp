@@ -49,8 +49,9 @@ Audit::Emitter Audit::compile(Slice &S, Ref T) {
   Ref Address = C ? C->Address : nullptr;
   IntType Type = C ? C->Type : T->Type;
   for (const auto &[V, Term] : A.Values)
-    if (const auto *Load = dyn_cast<LoadInst>(V);
-        !Address && Load && Term == T && T->Means && S.Main->L->contains(Load))
+    if (const auto *Load = dyn_cast<LoadInst>(V); !Address && Load &&
+                                                  Term == T && T->isSymbol() &&
+                                                  S.Main->L->contains(Load))
       std::tie(Address, Type) =
           std::pair(A.Values.lookup(Load->getPointerOperand()),
                     IntType{S.typeOf(*V).Bits, T->Low < 0});

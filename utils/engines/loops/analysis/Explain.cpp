@@ -48,11 +48,10 @@ public:
 
   void run() {
     const SliceVariable *V = findCounter();
-    std::vector<Ref> Unchanged, NoOverflow;
+    std::vector<Ref> Unchanged;
     for (const SliceVariable *Each : L.Variables)
       Unchanged.push_back(equal(Each->Head, Each->Next));
-    for (Ref Overflows : make_second_range(S.Overflows))
-      NoOverflow.push_back(negate(Overflows));
+    const auto NoOverflow = to_vector<8>(map_range(S.Overflows, negate));
     if (!V)
       return explainExit();
     const std::string Name = quote(V->Name.Text);

@@ -43,7 +43,7 @@ differencesIn(Slice &S, const AbstractLoop &L) {
     T = S.idealize(T, L);
     if (!S.isInvariant(T, L) && S.isOfHeader(T, L) &&
         all_of(summandsOf(T), [&](Ref Part) {
-          return Part->Means || Part->Kind == Op::Quotient ||
+          return Part->isSymbol() || Part->Kind == Op::Quotient ||
                  S.isInvariant(Part, L);
         }))
       All.insert({T, &C});

@@ -36,9 +36,9 @@ std::vector<RankingCandidate> guessRankingFunctions(Slice &S);
 /// Returns candidate invariants for \p L.
 std::vector<Ref> guessInvariants(Slice &S, const AbstractLoop &L);
 
-/// Drops candidates of all loops until the rest are inductive together (Houdini;
-/// see prove/Invariants.h), and asserts those in \p Z, which must hold the facts of
-/// \p S. \p Stated are further candidates for the main loop. \p OnlyMonotone restricts the others to the directions in which variables move.
+/// Drops candidates of all loops until the rest are inductive together (Houdini),
+/// and asserts those in \p Z, which must hold the facts of \p S. \p Stated are
+/// further candidates for the main loop. \p OnlyMonotone restricts the others to the directions in which variables move.
 void assumeInvariants(Slice &S, Solver &Z, llvm::ArrayRef<Ref> Stated,
                       bool OnlyMonotone = false);
 

@@ -122,7 +122,7 @@ Activation *Slice::inlineCall(Activation &A, const CallBase &Call) {
 }
 
 Ref Slice::record(Ref Symbol, Origin From) {
-  if (Symbol->Means)
+  if (Symbol->isSymbol())
     Origins.emplace(Symbol, std::move(From));
   return Symbol;
 }
@@ -135,7 +135,7 @@ const Slice::Origin &Slice::originOf(Ref Symbol) const {
 }
 
 const Position &Slice::birthOf(Ref T) {
-  if (T->Means)
+  if (T->isSymbol())
     return originOf(T).Birth;
   if (const Position *Known = Births.lookup(T))
     return *Known;
@@ -152,7 +152,7 @@ const Position &Slice::birthOf(Ref T) {
 bool Slice::isOfHeader(Ref T, const AbstractLoop &In) {
   bool Result = true;
   visit(T, [&](Ref Each) {
-    if (!Each->Means || isInvariant(Each, In))
+    if (!Each->isSymbol() || isInvariant(Each, In))
       return;
     const SliceVariable *V = originOf(Each).Variable;
     Result &= V && V->Of == &In && V->Next;
@@ -208,14 +208,9 @@ size_t Slice::size() const {
   for (const SliceVariable &V : Variables)
     if (V.Next)
       Roots.push_back(V.Next);
-  SetVector<Ref> Terms(Roots.begin(), Roots.end());
-  for (size_t I = 0; I < Terms.size(); ++I) {
-    const Ref T = Terms[I];
-    Terms.set_union(T->Operands);
-    for (const auto &Part : T->Parts)
-      Terms.insert(Part.first);
-  }
-  return Terms.size();
+  size_t Count = 0;
+  loops::visit(Roots, [&](Ref) { ++Count; });
+  return Count;
 }
 
 Ref Slice::selectorOf(Activation &A, const BasicBlock &B) {

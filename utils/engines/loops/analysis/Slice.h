@@ -182,8 +182,8 @@ public:
   llvm::MapVector<Ref, const llvm::Value *> Accesses;
   /// The pointers whose numeric value matters, and not just their identity.
   std::vector<Ref> OrderedPointers;
-  /// Each signed operation in the iteration, with the condition that it overflows.
-  std::vector<std::pair<const llvm::Instruction *, Ref>> Overflows;
+  /// For each signed operation in the iteration, the condition that it overflows.
+  std::vector<Ref> Overflows;
   llvm::SetVector<const Cell *>
       TrustedCells; ///< Where TrustsTypes has mattered.
   /// The Cell::IsConst data that, with TrustsTypes, no call is taken to modify.

@@ -161,7 +161,7 @@ void Slice::assumeValid(Activation &A, const Instruction &Access,
   const Ref Start = wrap(valueOf(A, *Base), PointerType),
             Address = add(Start, Offset);
   const Value *Variable =
-      Start->Means && !originOf(Start).Read ? originOf(Start).By : nullptr;
+      Start->isSymbol() && !originOf(Start).Read ? originOf(Start).By : nullptr;
   if (const uint64_t Size = Variable ? sizeOfVariable(*Variable, Layout) : 0)
     assume(A, Access,
            all({atMost(number(0), Offset), less(Offset, number(Size))}));

@@ -201,11 +201,10 @@ Ref Slice::evaluateBinary(Activation &A, const BinaryOperator &I) {
   if (isInside(A, *I.getParent()) && !isInvariant(Result, *Main)) {
     const Ref Checked =
         record(symbol(Signed.min(), Signed.max()), {A.at(&I), &I});
-    Checked->Means->Axiom = implies(
+    Checked->Axiom = implies(
         IsDefined, equal(Checked, IsSigned ? Result : wrap(Result, Signed)));
     WithoutOverflow[Checked] = Result;
-    Overflows.emplace_back(
-        &I, all({reaches(A, *I.getParent()), negate(IsDefined)}));
+    Overflows.push_back(all({reaches(A, *I.getParent()), negate(IsDefined)}));
     return Checked;
   }
   assume(A, I, IsDefined);

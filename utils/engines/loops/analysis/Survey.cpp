@@ -11,6 +11,7 @@
 #include "llvm/IR/InlineAsm.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/xxhash.h"
+#include <chrono>
 #include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -20,6 +21,8 @@ using namespace llvm;
 namespace transver::loops {
 
 namespace {
+
+using Deadline = std::chrono::steady_clock::time_point;
 
 constexpr size_t BatchSize = 8;
 /// The CPU time for one loop. Z3 does not always heed its resource limit.

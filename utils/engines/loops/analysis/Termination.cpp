@@ -140,17 +140,16 @@ private:
     Z.limitTotalWork(MaxSliceWork / 2);
     if (rank(Candidates) || rankEventually(Candidates) || rankRange())
       return true;
-    if (S.AreArraysSmall) {
-      Z.assume(S.AreArraysSmall);
-      if (rank(Candidates) || (assumeInvariants(S, Z, {}), rank(Candidates)) ||
-          rankEventually(Candidates) || rankWithoutStalls(Candidates)) {
-        Result.Assumes.push_back(
-            "no array or string has more than 2^30 elements");
-        return true;
-      }
-      return false;
-    }
-    return rankWithoutStalls(Candidates);
+    if (!S.AreArraysSmall)
+      return rankWithoutStalls(Candidates);
+    Z.assume(S.AreArraysSmall);
+    const bool IsProved =
+        rank(Candidates) || (assumeInvariants(S, Z, {}), rank(Candidates)) ||
+        rankEventually(Candidates) || rankWithoutStalls(Candidates);
+    if (IsProved)
+      Result.Assumes.push_back(
+          "no array or string has more than 2^30 elements");
+    return IsProved;
   }
 
   bool rankEventually(ArrayRef<RankingCandidate> Candidates) {
@@ -316,8 +315,7 @@ private:
 } // namespace
 
 LoopProver::LoopProver(Program &P, Effects &Writes)
-    : P(P), Writes(Writes),
-      Z(Deadline::max(), MaxQueryWork, /*IsSparse=*/true) {}
+    : P(P), Writes(Writes), Z(MaxQueryWork) {}
 
 bool LoopProver::attempt(Slice &S, LoopResult &Result, bool Explains) {
   if ((WasOutOfWork = S.size() > MaxSize)) {

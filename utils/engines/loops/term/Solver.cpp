@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace transver::loops {
 
-Solver::Solver(Deadline Until, unsigned MaxWork, bool IsSparse) : Until(Until) {
+Solver::Solver(unsigned MaxWork) {
   // Models are only evaluated, so simplifying them is wasted time.
   Z3_global_param_set("model.compact", "false");
   Z3_config Config = Z3_mk_config();
@@ -19,10 +19,9 @@ Solver::Solver(Deadline Until, unsigned MaxWork, bool IsSparse) : Until(Until) {
   Z3_solver_inc_ref(Z, Own);
   Z3_params Options = Z3_mk_params(Z);
   Z3_params_inc_ref(Z, Options);
+  // Relevancy pays off, because each query concerns few of the assumptions.
   const std::pair<const char *, unsigned> Numbers[] = {
-      {"rlimit", MaxWork},
-      {"arith.solver", 2},
-      {"relevancy", IsSparse ? 2 : 0}};
+      {"rlimit", MaxWork}, {"arith.solver", 2}, {"relevancy", 2}};
   for (const auto &[Name, Value] : Numbers)
     Z3_params_set_uint(Z, Options, Z3_mk_string_symbol(Z, Name), Value);
   Z3_solver_set_params(Z, Own, Options);
@@ -191,7 +190,7 @@ void Solver::pop() {
 Solver::Answer Solver::checkSat(ArrayRef<Ref> Conditions) {
   if (any_of(Conditions, isFalse))
     return Unsat;
-  if (isPastDeadline() || isOutOfWork())
+  if (isOutOfWork())
     return Undecided;
   std::vector<Z3_ast> Query;
   for (Ref C : Conditions) {
@@ -217,7 +216,7 @@ uint64_t Solver::workDone() const {
   return Work;
 }
 
-void Solver::keepModel() {
+Z3_ast Solver::evaluate(Ref T) {
   // Models are fetched lazily, because most are never inspected.
   if (std::exchange(HasNewModel, false)) {
     if (Model)
@@ -225,10 +224,6 @@ void Solver::keepModel() {
     Model = Z3_solver_get_model(Z, Own);
     Z3_model_inc_ref(Z, Model);
   }
-}
-
-Z3_ast Solver::evaluate(Ref T) {
-  keepModel();
   Z3_ast Value = nullptr;
   Z3_model_eval(Z, Model, translate(T), /*model_completion=*/true, &Value);
   return kept(Z, Value);

@@ -14,12 +14,9 @@
 #include "engines/loops/term/Term.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/SetVector.h"
-#include <chrono>
 #include <z3.h>
 
 namespace transver::loops {
-
-using Deadline = std::chrono::steady_clock::time_point;
 
 /// A Z3 context and solver. They are deliberately leaked, because destruction
 /// is slow and the process is short-lived.
@@ -27,9 +24,7 @@ class Solver {
 public:
   /// \p MaxWork is Z3's resource limit per query. Unlike a timeout, it is
   /// machine-independent.
-  /// \p IsSparse suits queries that each concern few of the assumptions.
-  explicit Solver(Deadline Until, unsigned MaxWork = 2000000,
-                  bool IsSparse = false);
+  explicit Solver(unsigned MaxWork);
   Solver(const Solver &) = delete;
   Solver &operator=(const Solver &) = delete;
 
@@ -44,18 +39,14 @@ public:
   bool excludes(llvm::ArrayRef<Ref> Conditions) {
     return checkSat(Conditions) == Unsat;
   }
-  /// Saves the model of the last query if it was Sat. The model stays valid
-  /// until another is saved. valueOf() and holds() call this implicitly.
-  void keepModel();
+  /// These two evaluate a term in a model: that of the last query if it was Sat,
+  /// and otherwise the one that was evaluated last.
   Int valueOf(Ref Number);
   bool holds(Ref Condition);
 
   /// Leaves all queries undecided once the coming ones have used \p Work resources.
   void limitTotalWork(uint64_t Work) { WorkLimit = workDone() + Work; }
   bool isOutOfWork() const { return WorkLimit && workDone() > WorkLimit; }
-  bool isPastDeadline() const {
-    return std::chrono::steady_clock::now() > Until;
-  }
 
 private:
   Z3_ast translate(Ref T);
@@ -70,7 +61,6 @@ private:
 
   uint64_t workDone() const;
 
-  const Deadline Until;
   uint64_t WorkLimit = 0;
   Z3_context Z;
   Z3_solver Own;

@@ -15,9 +15,10 @@ namespace transver::loops {
 namespace {
 
 std::deque<Term> Terms;
-std::deque<Meaning> Meanings;
 std::unordered_multimap<size_t, Ref> TermsByHash;
-unsigned Clock = 0;
+
+Int gcd(Int A, Int B) { return B ? gcd(B, A % B) : magnitude(A); }
+Int modulo(Int N, Int By) { return N - floorOf(N, By) * By; }
 
 /// Weakens a lower bound whose magnitude is too large for exact arithmetic.
 Int lowerBound(Int N) {
@@ -48,7 +49,6 @@ Ref unique(Term T) {
         Known->Type.IsSigned == T.Type.IsSigned)
       return Known;
   const auto Include = [&](Ref Each) {
-    T.Birth = std::max(T.Birth, Each->Birth);
     T.Size = std::min(T.Size + Each->Size, 10000u);
   };
   for_each(make_first_range(T.Parts), Include);
@@ -230,14 +230,11 @@ Ref fresh(Op Kind, Int Low, Int High) {
   T.Id = Terms.size() - 1;
   T.Low = Low;
   T.High = High;
-  T.Birth = now();
-  T.Means = &Meanings.emplace_back();
   return &T;
 }
 
 } // namespace
 
-Int gcd(Int A, Int B) { return B ? gcd(B, A % B) : magnitude(A); }
 Int floorOf(Int N, Int By) { return N / By - (N % By < 0); }
 
 std::string decimal(Int N) {
@@ -245,8 +242,6 @@ std::string decimal(Int N) {
     return "-" + decimal(-N);
   return (N > 9 ? decimal(N / 10) : "") + char('0' + N % 10);
 }
-
-unsigned now() { return ++Clock; }
 
 Ref symbol(Int Low, Int High) {
   return Low == High ? number(Low) : fresh(Op::Symbol, Low, High);
@@ -467,24 +462,25 @@ Ref withoutWraps(Ref T) {
       Done);
 }
 
-void visit(Ref T, function_ref<void(Ref)> Visit) {
-  DenseSet<Ref> Seen = {T};
-  for (std::vector<Ref> Left = {T}; !Left.empty();) {
-    const Ref Next = Left.back();
-    Left.pop_back();
+void visit(ArrayRef<Ref> Roots, function_ref<void(Ref)> Visit) {
+  DenseSet<Ref> Seen;
+  SmallVector<Ref> Left;
+  const auto Reach = [&](Ref Each) {
+    if (Seen.insert(Each).second)
+      Left.push_back(Each);
+  };
+  for_each(Roots, Reach);
+  while (!Left.empty()) {
+    const Ref Next = Left.pop_back_val();
     Visit(Next);
-    for (Ref Each : Next->Operands)
-      if (Seen.insert(Each).second)
-        Left.push_back(Each);
-    for (Ref Each : make_first_range(Next->Parts))
-      if (Seen.insert(Each).second)
-        Left.push_back(Each);
+    for_each(Next->Operands, Reach);
+    for_each(make_first_range(Next->Parts), Reach);
   }
 }
 
 Ref axiomOf(Ref T) {
-  if (T->Means)
-    return T->Means->Axiom ? T->Means->Axiom : truth(true);
+  if (T->Axiom)
+    return T->Axiom;
   if (T->Operands.size() != 2 || isCondition(T))
     return truth(true);
   const Ref A = (*T)[0], B = (*T)[1], Zero = number(0);

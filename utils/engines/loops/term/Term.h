@@ -26,10 +26,8 @@ using Int = __int128;
 constexpr Int Unbounded = Int(1) << 100;
 constexpr Int powerOfTwo(unsigned Exponent) { return Int(1) << Exponent; }
 inline Int magnitude(Int N) { return N < 0 ? -N : N; }
-Int gcd(Int A, Int B);
 /// Returns N / By rounded down. \p By must be positive.
 Int floorOf(Int N, Int By);
-inline Int modulo(Int N, Int By) { return N - floorOf(N, By) * By; }
 std::string decimal(Int N);
 
 /// The width and signedness of a C integer type.
@@ -67,11 +65,6 @@ enum class Op : uint8_t {
 struct Term;
 using Ref = const Term *;
 
-/// What only a symbol or a flag has.
-struct Meaning {
-  Ref Axiom = nullptr; ///< A constraint that always holds; may be null.
-};
-
 struct Term {
   Op Kind = Op::Sum;
   unsigned Id = 0;
@@ -81,20 +74,16 @@ struct Term {
   IntType Type = {0, false};
   /// Bounds on the value of the term, which hold for all values of its symbols.
   Int Low = 0, High = 0;
-  /// The creation time (see now()) of the newest symbol in the term. It shows
-  /// whether the term was created before or inside a loop.
-  unsigned Birth = 0;
   /// The number of nodes in the term, counting shared subterms once per
   /// occurrence. Saturates at 10000.
   unsigned Size = 1;
-  Meaning *Means = nullptr;
+  /// For a symbol or a flag: a constraint that always holds, or null.
+  mutable Ref Axiom = nullptr;
 
+  bool isSymbol() const { return Kind == Op::Symbol || Kind == Op::Flag; }
   bool isConstant() const { return Kind == Op::Sum && Parts.empty(); }
   Ref operator[](size_t I) const { return Operands[I]; }
 };
-
-/// Returns a logical time that is later than the Birth of every existing term.
-unsigned now();
 
 /// Creates a symbol that ranges from \p Low to \p High.
 Ref symbol(Int Low, Int High);
@@ -147,8 +136,8 @@ Ref rewrite(Ref T, llvm::function_ref<Ref(Ref)> Instead);
 Ref substitute(Ref T, llvm::DenseMap<Ref, Ref> &Values);
 /// Returns \p T with all Wrap operations removed.
 Ref withoutWraps(Ref T);
-/// Calls \p Visit once for each distinct subterm of \p T, including T.
-void visit(Ref T, llvm::function_ref<void(Ref)> Visit);
+/// Calls \p Visit once for each distinct subterm of \p Roots, including them.
+void visit(llvm::ArrayRef<Ref> Roots, llvm::function_ref<void(Ref)> Visit);
 /// Returns a constraint that always holds for the symbol or nonlinear operation
 /// \p T, in addition to its bounds. Returns the constant true if there is none.
 Ref axiomOf(Ref T);
