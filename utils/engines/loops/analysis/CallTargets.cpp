@@ -102,8 +102,7 @@ private:
         Slots.set(E.memberClass(*Record->getType(), N));
       return storeIn(Slots);
     }
-    const Function *Callee =
-        isa<CallBase>(By) ? E.P.targetOf(*cast<CallBase>(By)) : nullptr;
+    const Function *Callee = E.P.targetOf(*By);
     if (Callee && !Callee->isDeclaration() && N < Callee->arg_size())
       return Reached.insert(Callee->getArg(N)), true;
     return isa<ICmpInst, BlockAddress>(By);

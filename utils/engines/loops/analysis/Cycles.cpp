@@ -4,7 +4,7 @@
 #include "engines/loops/analysis/Cycles.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/ADT/SCCIterator.h"
-#include "llvm/IR/InstIterator.h"
+#include "llvm/IR/CFG.h"
 
 using namespace llvm;
 
@@ -30,18 +30,9 @@ struct CallTraits {
 
 constexpr size_t MaxChains = 32, MaxChainLength = 4;
 
-static std::vector<const CallBase *> callsIn(const FlowGraph &G) {
-  std::vector<const CallBase *> Calls;
-  for (const BasicBlock *B : G.Order)
-    for (const Instruction &I : *B)
-      if (const auto *Call = dyn_cast<CallBase>(&I))
-        Calls.push_back(Call);
-  return Calls;
-}
-
 CycleIndex::CycleIndex(Program &P, Effects &Writes) : P(P), Writes(Writes) {
   for (const Function *F : P.Functions)
-    for (const CallBase *Call : callsIn(P.graphOf(*F)))
+    for (const CallBase *Call : P.graphOf(*F).Calls)
       Callees[F].set_union(Writes.targetsOf(*Call));
   for (const bool IsDirect : {true, false})
     findRecursions(IsDirect);
@@ -51,7 +42,7 @@ bool CycleIndex::addChains(const Function &From, const Functions &Among,
                            std::vector<const CallBase *> &Stack, Cycle &C) {
   if (P.graphOf(From).Unsupported || Stack.size() == MaxChainLength)
     return false;
-  for (const CallBase *Call : callsIn(P.graphOf(From))) {
+  for (const CallBase *Call : P.graphOf(From).Calls) {
     const Function *Callee = P.targetOf(*Call);
     if (!Among.count(Callee))
       continue;
@@ -71,7 +62,7 @@ void CycleIndex::findRecursions(bool IsDirect) {
   for (const Function *F : P.Functions) {
     CallNode &Node = *Root.Callees.emplace_back(&Nodes[F]);
     Node.F = F;
-    for (const CallBase *Call : callsIn(P.graphOf(*F)))
+    for (const CallBase *Call : P.graphOf(*F).Calls)
       for (const Function *Callee : Writes.targetsOf(*Call))
         if (!IsDirect || Callee == P.targetOf(*Call))
           Node.Callees.push_back(&Nodes[Callee]);
@@ -88,7 +79,7 @@ void CycleIndex::findRecursions(bool IsDirect) {
     }
     std::optional<LoopQuestion> Found;
     for (const Function *F : Component) {
-      const std::vector<const CallBase *> Calls = callsIn(P.graphOf(*F));
+      const std::vector<const CallBase *> &Calls = P.graphOf(*F).Calls;
       const auto Call = find_if(Calls, [&](const CallBase *Each) {
         return any_of(Writes.targetsOf(*Each), [&](const Function *Callee) {
           return Component.count(Callee) &&

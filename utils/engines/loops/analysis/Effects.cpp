@@ -13,20 +13,6 @@ using namespace llvm;
 
 namespace transver::loops {
 
-StringRef recordName(CType T) {
-  StringRef Name;
-  for (; isRecord(T);
-       T = T == plain(T) ? nullptr : cast<DIDerivedType>(T)->getBaseType())
-    if (!T->getName().empty())
-      Name = T->getName();
-  return Name;
-}
-
-/// Returns the same name for an IR type such as `struct.name.12`.
-static StringRef recordName(const StructType &T) {
-  return T.hasName() ? T.getName().split('.').second.split('.').first : "";
-}
-
 static bool isVariable(const Value *Base) {
   return isa<AllocaInst, GlobalVariable>(Base);
 }

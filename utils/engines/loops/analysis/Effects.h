@@ -55,9 +55,6 @@ struct Effect {
 /// Returns the values that \p Pointer may be, or be an offset from.
 llvm::SmallVector<const llvm::Value *> basesOf(const llvm::Value &Pointer);
 
-/// Returns the tag of the struct \p T, or else its innermost typedef.
-llvm::StringRef recordName(CType T);
-
 /// Returns true if the member access \p Name is called like `p->prev` or `p->parent`.
 bool isBackLink(llvm::StringRef Name);
 

@@ -149,9 +149,9 @@ private:
   bool dependsOnCallee(Ref T) const {
     bool Depends = false;
     visit(T, [&](Ref Each) {
-      const auto *Call = dyn_cast_or_null<CallBase>(S.originOf(Each).By);
-      Depends |= Call && !S.originOf(Each).Read && S.P.targetOf(*Call) &&
-                 !S.P.targetOf(*Call)->isDeclaration();
+      const Slice::Origin &From = S.originOf(Each);
+      const Function *Callee = From.By ? S.P.targetOf(*From.By) : nullptr;
+      Depends |= Callee && !From.Read && !Callee->isDeclaration();
     });
     return Depends;
   }

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "engines/loops/analysis/Program.h"
+#include "llvm/ADT/PostOrderIterator.h"
 #include "llvm/Analysis/TargetLibraryInfo.h"
 #include "llvm/Config/llvm-config.h"
+#include "llvm/IR/CFG.h"
 #include "llvm/IR/GetElementPtrTypeIterator.h"
 #include "llvm/IR/IRBuilder.h"
 #include "llvm/IR/InstIterator.h"
@@ -22,33 +24,38 @@ using namespace llvm;
 namespace transver::loops {
 
 /// Returns a branch that closes a cycle with several entries, or null.
-static const Instruction *findIrreducible(const Body &Code) {
-  for (const BasicBlock *B : Code.Order)
+static const Instruction *findIrreducible(const FlowGraph &G) {
+  for (const BasicBlock *B : G.Order)
     for (const BasicBlock *To : successors(B))
-      if (Code.Places.lookup(To) <= Code.Places.lookup(B) &&
-          !Code.Dominators.dominates(To, B))
+      if (G.Index.lookup(To) <= G.Index.lookup(B) &&
+          !G.Dominators.dominates(To, B))
         return B->getTerminator();
   return nullptr;
 }
 
 FlowGraph::FlowGraph(const Function &F)
-    : Body(F), Unsupported(findIrreducible(*this)) {
+    : Dominators(const_cast<Function &>(F)), Loops(Dominators) {
+  append_range(Order, ReversePostOrderTraversal<const Function *>(&F));
   unsigned Count = 0, Returns = 0;
   for (const BasicBlock *B : Order) {
     Index[B] = Count += 2;
     for (const Instruction &I : *B) {
       Index[&I] = ++Count;
-      if (const auto *Call = dyn_cast<CallBase>(&I);
-          Call &&
-          (Call->isTerminator() || Call->hasFnAttr(Attribute::ReturnsTwice) ||
-           (calleeOf(*Call) && (calleeOf(*Call)->getName().contains("setjmp") ||
-                                calleeOf(*Call)->getName() == "getcontext" ||
-                                calleeOf(*Call)->getName() == "swapcontext"))))
-        HasOnlySetjmp = !std::exchange(Unsupported, &I) && !I.isTerminator();
+      if (const auto *Call = dyn_cast<CallBase>(&I))
+        Calls.push_back(Call);
       if (const auto *Exit = dyn_cast<ReturnInst>(&I))
         Return = Returns++ ? nullptr : Exit;
     }
   }
+  Unsupported = findIrreducible(*this);
+  for (const CallBase *Call : Calls)
+    if (const StringRef Name =
+            calleeOf(*Call) ? calleeOf(*Call)->getName() : "";
+        Call->isTerminator() || Call->hasFnAttr(Attribute::ReturnsTwice) ||
+        Name.contains("setjmp") || Name == "getcontext" ||
+        Name == "swapcontext")
+      HasOnlySetjmp =
+          !std::exchange(Unsupported, Call) && !Call->isTerminator();
 }
 
 SmallVector<const BasicBlock *>
@@ -82,7 +89,7 @@ static void lowerComputedGoto(IndirectBrInst &Jump) {
 }
 
 static void makeReducible(Function &F) {
-  if (!findIrreducible(Body(F)) || any_of(F, [](const BasicBlock &B) {
+  if (!findIrreducible(FlowGraph(F)) || any_of(F, [](const BasicBlock &B) {
         return isa<CallBase>(B.getTerminator());
       }))
     return;
@@ -96,16 +103,33 @@ static void makeReducible(Function &F) {
   Passes.doFinalization();
 }
 
+/// Returns true if \p A is a scalar that is only loaded and stored as a whole.
+static bool isPlainScalar(const AllocaInst &A) {
+  const Type *Own = A.getAllocatedType();
+  return !A.isArrayAllocation() && Own->isIntOrPtrTy() &&
+         all_of(A.users(), [&](const User *U) {
+           if (const auto *Load = dyn_cast<LoadInst>(U))
+             return Load->getType() == Own && !Load->isVolatile();
+           const auto *Store = dyn_cast<StoreInst>(U);
+           return Store && Store->getValueOperand() != &A &&
+                  Store->getValueOperand()->getType() == Own;
+         });
+}
+
 void Program::promoteVariables(Function &F) {
-  Body Code(F);
+  DenseMap<const Value *, const DILocalVariable *> Declared;
   for (Instruction &I : make_early_inc_range(instructions(F))) {
 #if LLVM_VERSION_MAJOR >= 19
+    for (const DbgVariableRecord &D : filterDbgVars(I.getDbgRecordRange()))
+      Declared[D.getVariableLocationOp(0)] = D.getVariable();
     I.dropDbgRecords();
 #endif
+    if (const auto *D = dyn_cast<DbgVariableIntrinsic>(&I))
+      Declared[D->getVariableLocationOp(0)] = D->getVariable();
     if (isa<DbgInfoIntrinsic>(I))
       I.eraseFromParent();
   }
-  for (const auto &[Storage, Name] : Code.Names)
+  for (const DILocalVariable *Name : make_second_range(Declared))
     if (Name->isParameter() && Name->getArg() <= F.arg_size() &&
         F.getSubprogram()->getType()->getTypeArray().size() == F.arg_size() + 1)
       Variables[F.getArg(Name->getArg() - 1)] = {Name->getName().str(),
@@ -118,12 +142,12 @@ void Program::promoteVariables(Function &F) {
       continue;
     // A declaration before the first case of a switch has no debug information.
     std::optional<Spelling> Name;
-    if (const DILocalVariable *Info = Code.Names.lookup(Slot))
+    if (const DILocalVariable *Info = Declared.lookup(Slot))
       Name = {Info->getName().str(), Info->getType()};
     else if (Slot->hasName() && Slot->getName() != "retval" &&
              !Slot->getName().contains('.'))
       Name = {Slot->getName().str()};
-    if (!Code.Variables.count(Slot) || !isAllocaPromotable(Slot)) {
+    if (!isPlainScalar(*Slot) || !isAllocaPromotable(Slot)) {
       if (Name)
         Variables[Slot] = *Name;
       continue;
@@ -142,7 +166,8 @@ void Program::promoteVariables(Function &F) {
         Variables[Copy] = *Name;
       }
   }
-  PromoteMemToReg(Promoted, Code.Dominators);
+  DominatorTree Dominators(F);
+  PromoteMemToReg(Promoted, Dominators);
   for (const BasicBlock &B : F)
     for (const PHINode &Phi : B.phis()) {
       StringRef Name = Phi.getName();
@@ -170,8 +195,7 @@ Program::Program(Project &Units) : Units(Units) {
             Jump && Jump->getNumDestinations())
           lowerComputedGoto(*Jump);
         const auto Fatal = find_if(B, [&](const Instruction &I) {
-          const Function *Callee =
-              isa<CallInst>(I) ? targetOf(cast<CallInst>(I)) : nullptr;
+          const Function *Callee = isa<CallInst>(I) ? targetOf(I) : nullptr;
           return Callee && Units.neverReturns(*Callee);
         });
         if (Fatal != B.end())
@@ -185,13 +209,6 @@ Program::Program(Project &Units) : Units(Units) {
 
 const FlowGraph &Program::graphOf(const Function &F) {
   return Graphs.try_emplace(&F, F).first->second;
-}
-
-const Function *Program::targetOf(const CallBase &Call) const {
-  const Function *Named = calleeOf(Call);
-  return !Named || Named->isIntrinsic()
-             ? Named
-             : dyn_cast<Function>(&Units.resolve(*Named));
 }
 
 /// Returns the store of `++` or `--` if \p I loads its operand.

@@ -13,13 +13,22 @@
 
 #include "driver/result/LoopProtocol.h"
 #include "engines/loops/ir/Project.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/Analysis/LoopInfo.h"
+#include "llvm/IR/Dominators.h"
+#include <optional>
 
 namespace transver::loops {
 
 /// The control flow of a function in SSA form.
-struct FlowGraph : Body {
+struct FlowGraph {
   explicit FlowGraph(const llvm::Function &F);
 
+  llvm::DominatorTree Dominators;
+  llvm::LoopInfo Loops;
+  /// The reachable blocks in reverse post-order, and the calls in them.
+  std::vector<const llvm::BasicBlock *> Order;
+  std::vector<const llvm::CallBase *> Calls;
   /// Numbers the reachable blocks and their instructions in reverse post-order.
   /// The number before a block's own is unused.
   llvm::DenseMap<const llvm::Value *, unsigned> Index;
@@ -51,8 +60,9 @@ public:
   explicit Program(Project &Units);
 
   const FlowGraph &graphOf(const llvm::Function &F);
-  /// Returns the direct callee of \p Call, defined if possible, or null.
-  const llvm::Function *targetOf(const llvm::CallBase &Call) const;
+  const llvm::Function *targetOf(const llvm::Value &Call) const {
+    return Units.targetOf(Call);
+  }
   /// Returns true if \p V is a read of a variable, or a variable's merged value.
   bool isVariable(const llvm::Value &V) const { return Variables.count(&V); }
 

@@ -238,7 +238,8 @@ private:
   Ref addressOf(Activation &A, const llvm::Value &Variable);
 
   // SliceCalls.cpp: calls and the library.
-  bool isLibraryResult(const llvm::Value *V) const;
+  /// Adds to Failures if \p Call is a library call of the iteration.
+  void noteFailure(Activation &A, const llvm::CallBase &Call, Ref Result);
   Ref evaluateCall(Activation &A, const llvm::CallBase &Call);
   Ref readCharacter(Activation &A, const llvm::CallBase &Call, Ref Address);
   void assumeSpan(Activation &A, const llvm::CallBase &Call,

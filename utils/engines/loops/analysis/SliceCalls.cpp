@@ -9,16 +9,23 @@ using namespace llvm;
 
 namespace transver::loops {
 
+void Slice::noteFailure(Activation &A, const CallBase &Call, Ref Result) {
+  const Function *Callee = P.targetOf(Call);
+  if (!Callee || !Callee->isDeclaration() || Callee->onlyReadsMemory() ||
+      widthOf(Call) < 32 || !Call.getType()->isIntegerTy() ||
+      !isInside(A, *Call.getParent()))
+    return;
+  // EOF is no failure, and leaves errno as it was.
+  if (const LibraryModel Model = modelOf(Call, P);
+      Model.Input != InputUse::Consumes || Model.Result == LibraryModel::Count)
+    Failures.push_back(
+        all({reaches(A, *Call.getParent()),
+             less(wrap(Result, {widthOf(Call), true}), number(0))}));
+}
+
 Ref Slice::stalls() const {
   // errno is stale unless a library call of this iteration has failed.
   return any({any(Stalls), all({any(Interruptions), any(Failures)})});
-}
-
-bool Slice::isLibraryResult(const Value *V) const {
-  const Function *Callee =
-      isa_and_nonnull<CallBase>(V) ? P.targetOf(*cast<CallBase>(V)) : nullptr;
-  return Callee && Callee->isDeclaration() && !Callee->onlyReadsMemory() &&
-         widthOf(*V) >= 32 && V->getType()->isIntegerTy();
 }
 
 /// Returns the byte at \p Address of the string that is the first argument of \p Call.
@@ -114,11 +121,9 @@ Ref Slice::evaluateCall(Activation &A, const CallBase &Call) {
     return nullptr;
   const bool ReadsString = IsInside && Within.Reach > Scope::LoopOnly &&
                            Call.getArgOperand(0)->getType()->isPointerTy();
-  if (is_contained(
-          ArrayRef<LibraryModel::ResultKind>{LibraryModel::Length,
-                                             LibraryModel::Span,
-                                             LibraryModel::ComplementSpan},
-          Model.Result)) {
+  if (Model.Result == LibraryModel::Length ||
+      Model.Result == LibraryModel::Span ||
+      Model.Result == LibraryModel::ComplementSpan) {
     const Ref Length = Between(0, MaxAddress);
     assumeSmall(A, Call, Length);
     if (ReadsString && Model.Result != LibraryModel::Length)
@@ -168,10 +173,9 @@ Ref Slice::evaluateCall(Activation &A, const CallBase &Call) {
 }
 
 bool Slice::opensInput() {
-  return any_of(Main->In->G.Order, [&](const BasicBlock *B) {
-    return isInside(*Main->In, *B) && any_of(*B, [&](const Instruction &I) {
-             return isa<CallBase>(I) && Writes.of(I).Input >= InputUse::Opens;
-           });
+  return any_of(Main->In->G.Calls, [&](const CallBase *Call) {
+    return isInside(*Main->In, *Call->getParent()) &&
+           Writes.of(*Call).Input >= InputUse::Opens;
   });
 }
 

@@ -68,18 +68,8 @@ Ref Slice::valueOf(Activation &A, const Value &V) {
     Result = addVariable(*Main, &V, nullptr).Head;
   }
   Result = Result ? Result : arbitrary(A, V);
-  // EOF is no failure, and leaves errno as it was.
-  const auto ReturnsEOF = [&] {
-    const LibraryModel Model = modelOf(cast<CallBase>(V), P);
-    return Model.Input == InputUse::Consumes &&
-           Model.Result != LibraryModel::Count;
-  };
-  if (isLibraryResult(&V) && !ReturnsEOF() &&
-      isInside(A, *cast<Instruction>(V).getParent())) {
-    const Ref IsReached = reaches(A, *cast<Instruction>(V).getParent());
-    Failures.push_back(
-        all({IsReached, less(wrap(Result, {widthOf(V), true}), number(0))}));
-  }
+  if (const auto *Call = dyn_cast<CallBase>(&V))
+    noteFailure(A, *Call, Result);
   return A.Values[&V] = Result;
 }
 

@@ -206,24 +206,20 @@ FunctionTermination Survey::summarize(const Function &F) {
   if (G.Unsupported)
     T.Obstacle = noteAt(*G.Unsupported, "jumps to this point are not analyzed");
   std::set<std::string> Undefined;
-  for (const BasicBlock *B : G.Order)
-    for (const Instruction &I : *B) {
-      const auto *Call = dyn_cast<CallBase>(&I);
-      const Function *Callee = Call ? P.targetOf(*Call) : nullptr;
-      if (!Call ||
-          (Callee && (!Callee->isDeclaration() || Callee->isIntrinsic())))
-        continue;
-      if (Call->isInlineAsm() ? !cast<InlineAsm>(Call->getCalledOperand())
-                                     ->getAsmString()
-                                     .empty()
-                              : Callee && modelOf(*Call, P).WaitsForever)
-        T.Obstacle =
-            noteAt(I, Callee ? Callee->getName().str() + "() may wait forever"
-                             : "inline assembly is not analyzed");
-      if (Callee)
-        Undefined.insert(Callee->getName().str());
-      T.CallsPointer |= !Callee && !Call->isInlineAsm();
-    }
+  for (const CallBase *Call : G.Calls) {
+    const Function *Callee = P.targetOf(*Call);
+    if (Callee && (!Callee->isDeclaration() || Callee->isIntrinsic()))
+      continue;
+    if (Call->isInlineAsm()
+            ? !cast<InlineAsm>(Call->getCalledOperand())->getAsmString().empty()
+            : Callee && modelOf(*Call, P).WaitsForever)
+      T.Obstacle =
+          noteAt(*Call, Callee ? Callee->getName().str() + "() may wait forever"
+                               : "inline assembly is not analyzed");
+    if (Callee)
+      Undefined.insert(Callee->getName().str());
+    T.CallsPointer |= !Callee && !Call->isInlineAsm();
+  }
   T.Undefined.assign(Undefined.begin(), Undefined.end());
   for (const LoopResult &R : reverse(T.Loops))
     if (R.Is == LoopResult::Unknown) {

@@ -2,51 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "engines/loops/ir/Project.h"
-#include "llvm/ADT/PostOrderIterator.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/Bitcode/BitcodeReader.h"
-#include "llvm/Config/llvm-config.h"
 #include "llvm/IR/CFG.h"
 #include "llvm/IR/DebugInfo.h"
-#include "llvm/IR/InstIterator.h"
-#include "llvm/IR/IntrinsicInst.h"
 #include "llvm/IR/Operator.h"
 
 using namespace llvm;
 
 namespace transver::loops {
-
-/// Returns true if \p A is a scalar that is only loaded and stored as a whole.
-static bool isVariable(const AllocaInst &A) {
-  const Type *Own = A.getAllocatedType();
-  return !A.isArrayAllocation() && (Own->isIntegerTy() || Own->isPointerTy()) &&
-         all_of(A.users(), [&](const User *U) {
-           if (const auto *Load = dyn_cast<LoadInst>(U))
-             return Load->getType() == Own && !Load->isVolatile();
-           const auto *Store = dyn_cast<StoreInst>(U);
-           return Store && Store->getValueOperand() != &A &&
-                  Store->getValueOperand()->getType() == Own;
-         });
-}
-
-Body::Body(const Function &F)
-    : Dominators(const_cast<Function &>(F)), Loops(Dominators) {
-  append_range(Order, ReversePostOrderTraversal<const Function *>(&F));
-  for (const BasicBlock *B : Order)
-    Places.insert({B, Places.size()});
-  for (const Instruction &I : instructions(F)) {
-    if (const auto *A = dyn_cast<AllocaInst>(&I); A && isVariable(*A))
-      Variables.insert(A);
-    const auto Declare = [&](const auto &D) {
-      Names[D.getVariableLocationOp(0)] = D.getVariable();
-    };
-#if LLVM_VERSION_MAJOR >= 19
-    for (const DbgVariableRecord &D : filterDbgVars(I.getDbgRecordRange()))
-      Declare(D);
-#endif
-    if (const auto *D = dyn_cast<DbgVariableIntrinsic>(&I))
-      Declare(*D);
-  }
-}
 
 Error Project::add(MemoryBufferRef Bitcode) {
   Expected<std::unique_ptr<Module>> Unit = parseBitcodeFile(Bitcode, Context);
@@ -58,9 +22,14 @@ Error Project::add(MemoryBufferRef Bitcode) {
   for (const Function &F : **Unit)
     if (F.hasWeakAnyLinkage())
       Replacements.getOrInsertFunction(F.getName(), F.getFunctionType());
+  DebugInfoFinder Finder;
+  Finder.processModule(**Unit);
+  for (CType Each : Finder.types())
+    if (isRecord(Each) && sizeOf(Each) && !Each->getName().empty())
+      Records[Unit->get()].insert(
+          {(Each == plain(Each) ? "" : "typedef ") + Each->getName().str(),
+           Each});
   Units.push_back(std::move(*Unit));
-  // Index the struct types now, so that the forked processes share the result.
-  recordsOf(*Units.back());
   return Error::success();
 }
 
@@ -107,34 +76,19 @@ bool Project::isConstant(const GlobalVariable &V) const {
   return V.hasLocalLinkage() && isOnlyRead(V);
 }
 
-const StringMap<CType> &Project::recordsOf(const Module &In) {
-  auto [Known, IsNew] = Records.try_emplace(&In);
-  if (IsNew) {
-    DebugInfoFinder Finder;
-    Finder.processModule(In);
-    for (CType Each : Finder.types())
-      if (isRecord(Each) && sizeOf(Each) && !Each->getName().empty())
-        Known->second.insert(
-            {(Each == plain(Each) ? "" : "typedef ") + Each->getName().str(),
-             Each});
-  }
-  return Known->second;
-}
-
 CType Project::typeOf(const StructType &T, const Module &In) {
-  // IR struct names have the form `struct.name` or `struct.name.12`.
-  const StringRef Name =
-      T.hasName() ? T.getName().split('.').second.split('.').first : "";
-  if (const CType Tagged = recordsOf(In).lookup(Name))
+  const StringRef Name = recordName(T);
+  if (const CType Tagged = Records[&In].lookup(Name))
     return Tagged;
-  const CType Other = recordsOf(In).lookup(("typedef " + Name).str());
+  const CType Other = Records[&In].lookup(("typedef " + Name).str());
   return Other && plain(Other)->getName().empty() ? Other : nullptr;
 }
 
-const Function *Project::calledBy(const Instruction &I) const {
-  const auto *Call = dyn_cast<CallBase>(&I);
-  const Function *Named = Call ? calleeOf(*Call) : nullptr;
-  return Named ? dyn_cast<Function>(&resolve(*Named)) : nullptr;
+const Function *Project::targetOf(const Value &Call) const {
+  const Function *Named =
+      isa<CallBase>(Call) ? calleeOf(cast<CallBase>(Call)) : nullptr;
+  return !Named || Named->isIntrinsic() ? Named
+                                        : dyn_cast<Function>(&resolve(*Named));
 }
 
 bool Project::neverReturns(const Function &F) {
@@ -143,7 +97,7 @@ bool Project::neverReturns(const Function &F) {
   if (auto [Known, IsNew] = Fatal.try_emplace(&F, false); !IsNew)
     return Known->second;
   const auto Ends = [&](const Instruction &I) {
-    const Function *Callee = calledBy(I);
+    const Function *Callee = targetOf(I);
     return Callee && neverReturns(*Callee);
   };
   SetVector<const BasicBlock *> Reached;

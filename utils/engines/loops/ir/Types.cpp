@@ -7,11 +7,21 @@
 using namespace llvm;
 
 namespace transver::loops {
-namespace {
 
-bool hasTag(CType T, unsigned Tag) { return T && T->getTag() == Tag; }
+static bool hasTag(CType T, unsigned Tag) { return T && T->getTag() == Tag; }
 
-} // namespace
+StringRef recordName(CType T) {
+  StringRef Name;
+  for (; isRecord(T);
+       T = T == plain(T) ? nullptr : cast<DIDerivedType>(T)->getBaseType())
+    if (!T->getName().empty())
+      Name = T->getName();
+  return Name;
+}
+
+StringRef recordName(const StructType &T) {
+  return T.hasName() ? T.getName().split('.').second.split('.').first : "";
+}
 
 std::vector<const DIDerivedType *> membersOf(CType T) {
   std::vector<const DIDerivedType *> All;

@@ -11,6 +11,7 @@
 
 #include "engines/loops/term/Term.h"
 #include "llvm/IR/DebugInfoMetadata.h"
+#include "llvm/IR/DerivedTypes.h"
 
 namespace transver::loops {
 
@@ -28,6 +29,10 @@ bool isPointer(CType T);
 bool isStructure(CType T);
 /// Returns true for a struct or a union.
 bool isRecord(CType T);
+/// Returns the tag of the struct \p T, or else its innermost typedef.
+llvm::StringRef recordName(CType T);
+/// Returns the same name for an IR type such as `struct.name.12`.
+llvm::StringRef recordName(const llvm::StructType &T);
 /// Returns the members of a struct or union; none for another type.
 std::vector<const llvm::DIDerivedType *> membersOf(CType T);
 /// Returns the innermost element type of an array, or else \p T.
