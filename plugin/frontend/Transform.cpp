@@ -42,22 +42,19 @@ bool Job::addPrologue() {
 /// that is, a program with placeholders for invariants.
 bool Job::printAbstraction() {
   const bool KeepsLoops = Opts.LoopAbstraction == LoopAbstractionKind::Plain;
-  respellC23(*Context, *Tokens, *Edits);
+  LoweredUnit Unit{*Context, *Tokens, Opts, *Edits};
+  respellC23(Unit);
   if (KeepsLoops) {
-    Names Fresh(*Tokens);
-    enforceEvalOrder(*Context, *Tokens, Fresh, *Edits);
+    enforceEvalOrder(Unit);
     if (findAddressDependence(*Context))
       Print.Epilogue.push_back(refusalOf("the value of an address"));
   }
   if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
-    for (const Code &Line : pinLayouts(*Context, *Tokens, *Edits))
+    for (const Code &Line : pinLayouts(Unit))
       Print.Epilogue.push_back(Line.str());
-  if (const char *Refused = applyCBMCWorkarounds(*Context, *Tokens, *Edits)) {
-    if (Opts.LoopAbstraction == LoopAbstractionKind::Induction) {
-      error(CI.getDiagnostics(),
-            std::string("loop abstraction does not support ") + Refused);
-      return false;
-    }
+  if (const char *Refused = applyCBMCWorkarounds(Unit)) {
+    if (Opts.LoopAbstraction == LoopAbstractionKind::Induction)
+      return fail(Twine("loop abstraction does not support ") + Refused);
     Print.Epilogue.push_back(refusalOf(Refused));
   }
   if (KeepsLoops) {

@@ -3,8 +3,6 @@
 
 #include "passes/Lower.h"
 #include "output/Object.h"
-#include "passes/slice/Slice.h"
-#include "passes/threads/Sequentialize.h"
 #include "shared/LineMarker.h"
 #include "shared/Reported.h"
 #include "support/Compat.h"
@@ -115,18 +113,8 @@ public:
       State.Remaining = State.Remaining.drop_while(
           [&](const Step &S) { return S.For && !(S.For & Opts.Avoids); });
       const Pass Run = State.Remaining.front().Run;
-      LoweredUnit Unit{Context,
-                       *Tokens,
-                       Opts,
-                       State.Repetition,
-                       Opts.Avoids,
-                       getProfileInfo(Opts.Prof).Syntax,
-                       Names(*Tokens),
-                       {},
-                       {},
-                       {},
-                       {},
-                       false};
+      EditSet Edits;
+      LoweredUnit Unit{Context, *Tokens, Opts, Edits, State.Repetition};
       Run(Unit);
       if (!Unit.Again || ++State.Repetition == MaxRepetitions) {
         llvm::append_range(State.Left, Unit.Left);
@@ -211,27 +199,26 @@ void addToReport(std::string &Report, const Options &Opts,
                  const std::vector<Unlowered> &Left) {
   reported::Report R = cantFail(reported::parse(Report));
   R.Profile = getProfileInfo(Opts.Prof).Name;
-  if (Opts.Slice == SliceKind::Slice)
-    for (reported::Automaton &A : R.Automata) {
+  R.Unlowered.emplace();
+  for (const Unlowered &K : Left)
+    R.Unlowered->push_back({K.File, K.Line, K.Column, K.Description, K.Reason});
+  const auto Caveat = llvm::find_if(
+      Left, [](const Unlowered &K) { return K.Kind >= Unlowered::Unsound; });
+  for (reported::Automaton &A : R.Automata) {
+    if (Opts.Slice == SliceKind::Slice) {
       A.NativeChecksUnsound = true;
       A.Claims.NoFalseAlarms = {false, "a slice may have more executions"};
       if (Opts.SliceParts > 1)
         A.Claims.Sound = {false, "the slice has only some of the checks"};
     }
-  R.Unlowered.emplace();
-  for (const Unlowered &K : Left)
-    R.Unlowered->push_back({K.File, K.Line, K.Column, K.Description, K.Reason});
-  for (const Unlowered &K : Left)
-    if (K.CausesFalseAlarms)
-      for (reported::Automaton &A : R.Automata)
+    for (const Unlowered &K : Left)
+      if (K.CausesFalseAlarms)
         A.Claims.NoFalseAlarms = {false, K.text()};
-  const auto Caveat = llvm::find_if(
-      Left, [](const Unlowered &K) { return K.Kind >= Unlowered::Unsound; });
-  if (Caveat != Left.end())
-    for (reported::Automaton &A : R.Automata) {
+    if (Caveat != Left.end()) {
       A.NativeChecksUnsound = true;
       A.Claims.Sound = {false, Caveat->text()};
     }
+  }
   Report = printSorted(R);
 }
 

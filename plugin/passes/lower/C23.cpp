@@ -201,13 +201,8 @@ private:
 } // namespace
 
 void respellC23(LoweredUnit &Unit) {
-  Respeller(Unit.Context, Unit.Tokens, Unit.Edits).run(Unit.Opts.IsReadable);
-}
-
-void respellC23(ASTContext &Context, const TokenBuffer &Tokens,
-                EditSet &Edits) {
-  if (compat::isC23(Context.getLangOpts()))
-    Respeller(Context, Tokens, Edits).run(/*KeepsKeywords=*/false);
+  if (compat::isC23(Unit.Context.getLangOpts()))
+    Respeller(Unit.Context, Unit.Tokens, Unit.Edits).run(Unit.Opts.IsReadable);
 }
 
 bool usesC23(ASTContext &Context, const TokenBuffer &Tokens, bool IsReadable) {

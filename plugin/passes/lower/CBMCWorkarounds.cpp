@@ -76,9 +76,8 @@ constexpr uint64_t MaxElements = 1 << 17;
 
 class WorkaroundWriter : public Visitor {
 public:
-  WorkaroundWriter(ASTContext &Context, const TokenBuffer &Tokens,
-                   EditSet &Edits)
-      : Context(Context), Tokens(Tokens), Edits(Edits),
+  explicit WorkaroundWriter(LoweredUnit &Unit)
+      : Context(Unit.Context), Tokens(Unit.Tokens), Edits(Unit.Edits),
         Features(findCBMCFeatures(Context)) {}
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
@@ -646,10 +645,9 @@ private:
 
 } // namespace
 
-const char *applyCBMCWorkarounds(ASTContext &Context, const TokenBuffer &Tokens,
-                                 EditSet &Edits) {
-  WorkaroundWriter S(Context, Tokens, Edits);
-  S.TraverseDecl(Context.getTranslationUnitDecl());
+const char *applyCBMCWorkarounds(LoweredUnit &Unit) {
+  WorkaroundWriter S(Unit);
+  S.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   S.finish();
   return S.Refused;
 }

@@ -29,7 +29,7 @@ void dropHelpers(LoweredUnit &Unit) {
       continue;
     if (F->hasAttrs() || F->isReferenced()) {
       if (F->doesThisDeclarationHaveABody())
-        Unit.keep(F->getLocation(), ("function '" + F->getName() + "'").str(),
+        Unit.keep(F->getLocation(), "function '" + F->getName() + "'",
                   "a call cannot be inlined, or its address is taken");
       continue;
     }

@@ -19,17 +19,10 @@ namespace transver {
 namespace {
 
 struct OrderWriter {
-  const ASTContext &Context;
-  const TokenBuffer &Tokens;
-  Names &Fresh;
-  EditSet &Edits;
-
-  TokenRange rangeOf(const Expr *E) const {
-    return Tokens.rangeOf(E->getSourceRange());
-  }
+  LoweredUnit &Unit;
 
   void keepValue(const Expr *E) {
-    const TokenRange Range = rangeOf(E);
+    const TokenRange Range = Unit.rangeOf(*E);
     const QualType T = E->getType();
     if (Range.empty() || T->isVoidType())
       return;
@@ -41,41 +34,40 @@ struct OrderWriter {
                            ? "({ &($0); })"
                        : T->isArithmeticType() ? "({ +($0); })"
                                                : "({ ($0); })";
-    Edits.replace(Range, c::quote(Form, c::tokens(Range)));
+    Unit.Edits.replace(Range, c::quote(Form, c::tokens(Range)));
   }
 
   void keepAddress(const Expr *E) {
-    if (const TokenRange Range = rangeOf(E); !Range.empty())
-      Edits.replace(Range, c::quote("(*({ &($0); }))", c::tokens(Range)));
+    if (const TokenRange Range = Unit.rangeOf(*E); !Range.empty())
+      Unit.Edits.replace(Range, c::quote("(*({ &($0); }))", c::tokens(Range)));
   }
 
   void takeRightFirst(const BinaryOperator *B) {
     QualType T = B->getRHS()->getType().getAtomicUnqualifiedType();
     if (!isNameable(T))
-      T = T->isPointerType() ? Context.VoidPtrTy : bare(T, Context);
-    const TokenRange All = rangeOf(B), Left = rangeOf(B->getLHS()),
-                     Right = rangeOf(B->getRHS());
+      T = T->isPointerType() ? Unit.Context.VoidPtrTy : bare(T, Unit.Context);
+    const TokenRange All = Unit.rangeOf(*B), Left = Unit.rangeOf(*B->getLHS()),
+                     Right = Unit.rangeOf(*B->getRHS());
     if (!T->isScalarType() || All.empty() || Left.empty() || Right.empty())
       return;
-    const std::string Name = Fresh.fresh("right");
+    const std::string Name = Unit.Fresh.fresh("right");
     const char *Form =
         B->getType()->isArithmeticType() ? "({ $0 = ($1); +($2 $4 $3); })"
         : B->isCompoundAssignmentOp()    ? "({ $0 = ($1); ($2 $4 $3) + 0; })"
                                          : "({ $0 = ($1); $2 $4 $3; $3; })";
-    Edits.replace(All,
-                  c::quote(Form, declare(T, Name, Context), c::tokens(Right),
-                           c::tokens(Left), Name, B->getOpcodeStr()));
+    Unit.Edits.replace(All, c::quote(Form, declare(T, Name, Unit.Context),
+                                     c::tokens(Right), c::tokens(Left), Name,
+                                     B->getOpcodeStr()));
   }
 };
 
 } // namespace
 
-void enforceEvalOrder(ASTContext &Context, const TokenBuffer &Tokens,
-                      Names &Fresh, EditSet &Edits) {
-  OrderWriter W{Context, Tokens, Fresh, Edits};
-  UnitCFAs Unit(Context);
+void enforceEvalOrder(LoweredUnit &Unit) {
+  OrderWriter W{Unit};
+  UnitCFAs CFAs(Unit.Context);
   // Of two edits of the same tokens, the later is the outer one.
-  const std::vector<EvalOrderHazard> Hazards = findEvalOrderHazards(Unit);
+  const std::vector<EvalOrderHazard> Hazards = findEvalOrderHazards(CFAs);
   for (const EvalOrderHazard &Each : llvm::reverse(Hazards))
     if (Each.K == EvalOrderHazard::Address)
       W.keepAddress(Each.E);
@@ -83,10 +75,6 @@ void enforceEvalOrder(ASTContext &Context, const TokenBuffer &Tokens,
       W.takeRightFirst(cast<BinaryOperator>(Each.E));
     else
       W.keepValue(Each.E);
-}
-
-void enforceEvalOrder(LoweredUnit &Unit) {
-  enforceEvalOrder(Unit.Context, Unit.Tokens, Unit.Fresh, Unit.Edits);
 }
 
 } // namespace transver

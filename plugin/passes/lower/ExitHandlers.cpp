@@ -115,7 +115,7 @@ public:
           return Each.Priority != ConstructorAttr::DefaultPriority;
         });
     Found.HasPlain |= HasPriority || !Found.Destructors.empty() ||
-                      Unit.Avoids & AvoidConstructors;
+                      Unit.Opts.Avoids & AvoidConstructors;
     if (!Found.HasPlain && !Found.HasQuick)
       return;
     Stem = Unit.Fresh.fresh(HandlersStem);
@@ -130,12 +130,10 @@ public:
       // Exit handlers must also run when the last thread exits. Only the pass
       // that translates threads to sequential code detects that, so report a
       // caveat if that pass is disabled.
-      if (Found.ThreadExit && !(Unit.Avoids & AvoidThreads)) {
+      if (Found.ThreadExit && !(Unit.Opts.Avoids & AvoidThreads))
         Unit.keep(Found.ThreadExit->getLocation(),
                   "the last thread may end here",
-                  "exit handlers are not run in that case");
-        Unit.Left.back().Kind = Unlowered::Unsound;
-      }
+                  "exit handlers are not run in that case", Unlowered::Unsound);
     }
     if (Found.HasQuick)
       define("quick", "quick_exit");

@@ -100,17 +100,16 @@ bool canInline(LoweredUnit &Unit, const FunctionDecl &Helper,
        !isNameable(Helper.getReturnType())))
     Reason = "its return type is not a scalar type that can be spelled";
   if (Reason)
-    Unit.keep(
-        F.getLocation(),
-        ("a call of '" + Helper.getName() + "' in '" + F.getName() + "'").str(),
-        Reason);
+    Unit.keep(F.getLocation(),
+              "a call of '" + Helper.getName() + "' in '" + F.getName() + "'",
+              Reason);
   return !Reason;
 }
 
 } // namespace
 
 const FunctionDecl *PartFinder::helper(const CallExpr *Call) {
-  if (!(Unit.Avoids & AvoidHelpers))
+  if (!(Unit.Opts.Avoids & AvoidHelpers))
     return nullptr;
   const FunctionDecl *Callee = Call->getDirectCallee(), *Definition = nullptr;
   if (!Callee || !isGeneratedHelper(*Callee) || !Callee->hasBody(Definition) ||

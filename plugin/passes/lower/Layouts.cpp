@@ -26,8 +26,8 @@ namespace {
 
 class LayoutFinder : public Visitor {
 public:
-  LayoutFinder(ASTContext &Context, const TokenBuffer &Tokens, EditSet &Edits)
-      : Context(Context), Tokens(Tokens), Edits(Edits) {}
+  explicit LayoutFinder(LoweredUnit &Unit)
+      : Context(Unit.Context), Tokens(Unit.Tokens), Edits(Unit.Edits) {}
 
   bool VisitNamedDecl(NamedDecl *D) override {
     if (const auto *R = dyn_cast<RecordDecl>(D);
@@ -222,10 +222,9 @@ private:
 
 } // namespace
 
-Codes pinLayouts(ASTContext &Context, const TokenBuffer &Tokens,
-                 EditSet &Edits) {
-  LayoutFinder Finder(Context, Tokens, Edits);
-  Finder.TraverseDecl(Context.getTranslationUnitDecl());
+Codes pinLayouts(LoweredUnit &Unit) {
+  LayoutFinder Finder(Unit);
+  Finder.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   return Finder.finish();
 }
 

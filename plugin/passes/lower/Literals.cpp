@@ -186,8 +186,8 @@ void replaceInnerLiterals(LoweredUnit &Unit) {
                      : variableFor(Unit, *L.E, In.Begin);
     if (V.Use.empty()) {
       Unit.keep(L.E->getBeginLoc(), "this compound literal",
-                "its lifetime is extended to the end of the function");
-      Unit.Left.back().Kind = Unlowered::Unsound;
+                "its lifetime is extended to the end of the function",
+                Unlowered::Unsound);
       continue;
     }
     Edits.push_back({Unit.rangeOf(*L.E), std::move(V.Use)});

@@ -21,12 +21,12 @@ bool PartFinder::needsSplit(const Expr *E) {
   if (Known != Contains.end())
     return Known->second;
   bool Found = false;
-  if (Unit.Avoids & AvoidSequences) {
+  if (Unit.Opts.Avoids & AvoidSequences) {
     const auto *B = dyn_cast<BinaryOperator>(E);
-    Found =
-        (B && B->getOpcode() == BO_Comma) ||
-        (isa<ConditionalOperator>(E) && E->getType()->isVoidType()) ||
-        (isa<BinaryConditionalOperator>(E) && Unit.Avoids & AvoidExtensions);
+    Found = (B && B->getOpcode() == BO_Comma) ||
+            (isa<ConditionalOperator>(E) && E->getType()->isVoidType()) ||
+            (isa<BinaryConditionalOperator>(E) &&
+             Unit.Opts.Avoids & AvoidExtensions);
   }
   if (const auto *Call = dyn_cast<CallExpr>(E))
     Found |= helper(Call) != nullptr;

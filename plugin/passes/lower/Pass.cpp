@@ -2,18 +2,17 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/lower/Pass.h"
-#include "clang/AST/Expr.h"
+#include "support/ast/Children.h"
 #include "clang/Basic/SourceManager.h"
 
 using namespace clang;
 
 namespace transver {
 
-void LoweredUnit::keep(SourceLocation Loc, StringRef Description,
-                       StringRef Reason) {
-  PresumedLoc Place = Context.getSourceManager().getPresumedLoc(
-      Context.getSourceManager().getExpansionLoc(Loc));
-  Unlowered K;
+void LoweredUnit::keep(SourceLocation Loc, const Twine &Description,
+                       const Twine &Reason, Unlowered::Consequence Kind) {
+  const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(Loc);
+  Unlowered &K = Left.emplace_back();
   if (Place.isValid()) {
     K.File = Place.getFilename();
     K.Line = Place.getLine();
@@ -21,7 +20,7 @@ void LoweredUnit::keep(SourceLocation Loc, StringRef Description,
   }
   K.Description = Description.str();
   K.Reason = Reason.str();
-  Left.push_back(std::move(K));
+  K.Kind = Kind;
 }
 
 std::string Unlowered::text() const {
@@ -32,17 +31,12 @@ std::string Unlowered::text() const {
 }
 
 bool isStatementOf(const Expr *E, const Stmt *Parent) {
-  if (const auto *If = dyn_cast<IfStmt>(Parent))
-    return E != If->getCond();
-  if (const auto *While = dyn_cast<WhileStmt>(Parent))
-    return E != While->getCond();
-  if (const auto *Do = dyn_cast<DoStmt>(Parent))
-    return E != Do->getCond();
+  if (isa<IfStmt, WhileStmt, DoStmt>(Parent))
+    return E != controllingExpression(Parent);
   if (const auto *For = dyn_cast<ForStmt>(Parent))
     return E == For->getBody();
-  return isa<CompoundStmt>(Parent) || isa<LabelStmt>(Parent) ||
-         (isa<SwitchCase>(Parent) &&
-          E == cast<SwitchCase>(Parent)->getSubStmt());
+  return isa<CompoundStmt>(Parent) ||
+         (isa<LabelStmt, SwitchCase>(Parent) && E == labeledStmt(Parent));
 }
 
 } // namespace transver

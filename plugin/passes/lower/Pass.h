@@ -30,7 +30,7 @@ struct Unlowered {
   std::string File;
   unsigned Line = 0, Column = 0;
   std::string Description, Reason;
-  enum {
+  enum Consequence {
     Stays,
     Note,    ///< A remark that is not about one construct.
     Unsound, ///< The construct may cause violations to be missed.
@@ -49,19 +49,19 @@ struct LoweredUnit {
   clang::ASTContext &Context;
   const TokenBuffer &Tokens;
   const Options &Opts;
-  unsigned Repetition; ///< How often the pass has already run; see Again.
-  unsigned Avoids;
-  const Primitives &Prims;
-  Names Fresh;
-  EditSet Edits;
-  Codes Prologue, Epilogue; ///< Lines for the top and the end of the output.
-  std::vector<Unlowered> Left;
+  EditSet &Edits;
+  unsigned Repetition = 0; ///< How often the pass has already run; see Again.
+  Names Fresh{Tokens};
+  /// Lines for the top and the end of the output.
+  Codes Prologue = {}, Epilogue = {};
+  std::vector<Unlowered> Left = {};
   bool Again = false; ///< Set by a pass to be run again on its own output.
 
   /// Records that the construct at \p Loc was left unchanged. \p Description
   /// names the construct, and \p Reason says why it could not be lowered.
-  void keep(clang::SourceLocation Loc, llvm::StringRef Description,
-            llvm::StringRef Reason);
+  void keep(clang::SourceLocation Loc, const llvm::Twine &Description,
+            const llvm::Twine &Reason,
+            Unlowered::Consequence Kind = Unlowered::Stays);
   /// Returns the tokens of \p Node; the range is empty if it has none.
   template <typename T> TokenRange rangeOf(const T &Node) const {
     return Tokens.rangeOf(Node.getSourceRange());
@@ -90,11 +90,11 @@ void expandStructCopies(LoweredUnit &Unit);
 void replaceBools(LoweredUnit &Unit);
 /// Enforces Clang's evaluation order where it matters (EvalOrder.cpp).
 void enforceEvalOrder(LoweredUnit &Unit);
-/// Enforces Clang's evaluation order where it matters, by adding edits to \p
-/// Edits. This overload is for output that does not go through the other
-/// lowering passes.
-void enforceEvalOrder(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                      Names &Fresh, EditSet &Edits);
+/// Translates a multithreaded program into a sequential one that simulates the
+/// threads (passes/threads).
+void sequentializeThreads(LoweredUnit &Unit);
+/// Removes the code on which no check depends (passes/slice).
+void sliceProgram(LoweredUnit &Unit);
 /// The names of the generated functions with which a program calls its exit
 /// handlers itself (ExitHandlers.cpp). RunHandlersFunction runs all handlers
 /// and takes the exit status as its argument. AtExitMain is the new name of the
@@ -127,21 +127,16 @@ void annotateInputDomains(LoweredUnit &Unit);
 void dropExtensions(LoweredUnit &Unit);
 /// Spells the constructs of C23 as GNU C11 does (C23.cpp).
 void respellC23(LoweredUnit &Unit);
-/// Likewise, for output that does not go through the lowering passes.
-void respellC23(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                EditSet &Edits);
 bool usesC23(clang::ASTContext &Context, const TokenBuffer &Tokens,
              bool IsReadable);
 /// Makes implicit conversions in initializers explicit (Initializers.cpp).
 void writeConversions(LoweredUnit &Unit);
 /// Adds pragmas and assertions that pin down struct layouts (Layouts.cpp).
 /// Returns the lines for the end of the output.
-Codes pinLayouts(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                 EditSet &Edits);
+Codes pinLayouts(LoweredUnit &Unit);
 /// Rewrites constructs that CBMC misinterprets (CBMCWorkarounds.cpp). If one
 /// cannot be rewritten, returns its description, and otherwise null.
-const char *applyCBMCWorkarounds(clang::ASTContext &Context,
-                                 const TokenBuffer &Tokens, EditSet &Edits);
+const char *applyCBMCWorkarounds(LoweredUnit &Unit);
 /// Returns another spelling of \p E if it is a literal that a verifier may
 /// misread, and otherwise empty code (Constants.cpp).
 Code respellLiteral(const clang::Expr &E, const TokenBuffer &Tokens,

@@ -100,7 +100,7 @@ public:
 
 class PrimitiveWriter {
 public:
-  explicit PrimitiveWriter(LoweredUnit &Unit) : Unit(Unit), Prims(Unit.Prims) {}
+  explicit PrimitiveWriter(LoweredUnit &Unit) : Unit(Unit) {}
 
   void run() {
     PrimitiveFinder Found;
@@ -299,7 +299,7 @@ private:
   }
 
   LoweredUnit &Unit;
-  const Primitives &Prims;
+  const Primitives &Prims = getProfileInfo(Unit.Opts.Prof).Syntax;
   bool TestsValidity = false;
   std::vector<StringRef>
       UsedTemplates; ///< The templates that were instantiated.
@@ -309,7 +309,7 @@ private:
 
 void writePrimitives(LoweredUnit &Unit) {
   // Outside of atomic sections, CBMC rejects such a write itself.
-  if (Unit.Avoids & AvoidCBMCBugs && !(Unit.Avoids & AvoidThreads) &&
+  if (Unit.Opts.Avoids & AvoidCBMCBugs && !(Unit.Opts.Avoids & AvoidThreads) &&
       mayWritePointerAtomically(Unit.Context)) {
     Unit.Again = !Unit.Repetition && numberSharedPointers(Unit);
     if (Unit.Again)
@@ -317,17 +317,14 @@ void writePrimitives(LoweredUnit &Unit) {
     const FunctionDecl *Main = functionNamed("main", Unit.Context);
     Unit.keep(Main ? Main->getLocation() : SourceLocation(),
               "an atomic section may change a shared pointer",
-              "CBMC may overlook its new target");
+              "CBMC may overlook its new target", Unlowered::Unsound);
     Unit.Left.back().CausesFalseAlarms = true;
-    Unit.Left.back().Kind = Unlowered::Unsound;
   }
   dropSurplusArguments(Unit);
-  if (Unit.Avoids & AvoidLayouts)
-    llvm::append_range(Unit.Epilogue,
-                       pinLayouts(Unit.Context, Unit.Tokens, Unit.Edits));
-  if (Unit.Avoids & AvoidCBMCBugs)
-    if (const char *Refused =
-            applyCBMCWorkarounds(Unit.Context, Unit.Tokens, Unit.Edits))
+  if (Unit.Opts.Avoids & AvoidLayouts)
+    llvm::append_range(Unit.Epilogue, pinLayouts(Unit));
+  if (Unit.Opts.Avoids & AvoidCBMCBugs)
+    if (const char *Refused = applyCBMCWorkarounds(Unit))
       Unit.Epilogue.push_back(refusalOf(Refused));
   PrimitiveWriter(Unit).run();
 }

@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "passes/slice/Slice.h"
 #include "output/ProgramFacts.h"
+#include "passes/lower/Pass.h"
 #include "passes/slice/Prune.h"
 #include "passes/slice/Rewrite.h"
 #include "support/ast/Children.h"
@@ -62,10 +62,10 @@ void sliceProgram(LoweredUnit &Unit) {
                  << '\n';
   slice::Program P(Unit.Context, /*IsAbstract=*/Opts.SliceDepth != 0);
   if (!P.Unsupported.empty()) {
-    Unit.keep(P.UnsupportedAt, "only unreachable code is removed",
-              "the program has " + P.Unsupported);
     // The report has omitted the caveats that an abstraction makes unnecessary.
-    Unit.Left.back().Kind = P.IsAbstract ? Unlowered::Unsound : Unlowered::Note;
+    Unit.keep(P.UnsupportedAt, "only unreachable code is removed",
+              "the program has " + P.Unsupported,
+              P.IsAbstract ? Unlowered::Unsound : Unlowered::Note);
     return pruneSlice(Unit, findReachableDecls(Unit.Context));
   }
   const slice::Relevance Slice(P, Opts);

@@ -71,12 +71,6 @@ std::vector<Plan::Function *> Plan::targetsOf(const Expr *Callee,
                            : Graph->pointerNode(Arguments));
 }
 
-void Plan::report(SourceLocation At, const Twine &Description,
-                  const Twine &Reason, bool IsRefused) {
-  Unit.keep(At, Description.str(), Reason.str());
-  Unit.Left.back().Kind = IsRefused ? Unlowered::Refused : Unlowered::Unsound;
-}
-
 unsigned Plan::count(Function &F, llvm::DenseMap<Function *, unsigned> &Known) {
   if (const auto [Its, IsNew] = Known.try_emplace(&F, Many); !IsNew)
     return Its->second;
@@ -110,10 +104,10 @@ void Plan::numberThreads() {
                                     : Usual;
     Threads += S.Count;
     if (S.Count < Times)
-      report(S.E->getBeginLoc(), "more threads may be started here",
-             "executions are cut off after " + Twine(S.Count) +
-                 " threads (see '--threads')",
-             false);
+      Unit.keep(S.E->getBeginLoc(), "more threads may be started here",
+                "executions are cut off after " + Twine(S.Count) +
+                    " threads (see '--threads')",
+                Unlowered::Unsound);
   }
 }
 
@@ -317,8 +311,9 @@ void Plan::findResumableFunctions() {
     const StringRef Name = nameOf(F.Decl);
     F.Resumes = F.IsVisible && !F.IsAtomic;
     if (F.IsAtomic && !compat::startsWith(Name, "__VERIFIER_atomic_"))
-      report(F.ObstacleAt, "no context switches while '" + Name + "' runs",
-             F.Obstacle, /*IsRefused=*/!isModelCode(*F.Decl));
+      Unit.keep(F.ObstacleAt, "no context switches while '" + Name + "' runs",
+                F.Obstacle,
+                isModelCode(*F.Decl) ? Unlowered::Unsound : Unlowered::Refused);
     for (const Call &C : F.Calls) {
       if (F.IsAtomic || C.InAction)
         continue;
@@ -331,10 +326,11 @@ void Plan::findResumableFunctions() {
       if (Threads > 1 && isAtomic(*C.E) &&
           (G ? !G->hasBody() && llvm::any_of(C.E->arguments(), IsCode)
              : C.Targets.size() > 1))
-        report(C.E->getBeginLoc(), "no context switches during this call",
-               G ? "the callee has no body and may call back into the program"
-                 : "one of the possible callees cannot be suspended",
-               /*IsRefused=*/true);
+        Unit.keep(
+            C.E->getBeginLoc(), "no context switches during this call",
+            G ? "the callee has no body and may call back into the program"
+              : "one of the possible callees cannot be suspended",
+            Unlowered::Refused);
     }
   }
   // Reject calls of synchronization functions that have no library model. Such

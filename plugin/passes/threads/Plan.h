@@ -184,8 +184,6 @@ private:
   void findResumableFunctions();
   unsigned count(Function &F, llvm::DenseMap<Function *, unsigned> &Known);
   void numberThreads();
-  void report(clang::SourceLocation At, const llvm::Twine &Description,
-              const llvm::Twine &Reason, bool IsRefused);
 
   LoweredUnit &Unit;
   UnitCFAs Definitions;

@@ -298,7 +298,7 @@ private:
       const Code Error =
           perform(E, c::call("__transver_pthread_mutex_unlock", Mutex), How,
                   /*IsUsed=*/true);
-      if (Unit.Avoids & AvoidBlocking)
+      if (Unit.Opts.Avoids & AvoidBlocking)
         Out.wait(
             c::quote("!__transver_away || __transver_is_locked($0)", Mutex));
       return perform(
@@ -307,7 +307,7 @@ private:
           How, IsUsed);
     }
     if (const bool Joins = Primitive == "pthread_join";
-        Unit.Avoids & AvoidBlocking && E->getNumArgs() &&
+        Unit.Opts.Avoids & AvoidBlocking && E->getNumArgs() &&
         (Joins || Primitive == "pthread_mutex_lock")) {
       Codes Arguments;
       for (const Expr *Argument : E->arguments())
@@ -420,7 +420,7 @@ private:
     statement(First);
     // One iteration of a spin loop is enough; assuming the exit condition
     // spares the verifier from unwinding it.
-    const bool Waits = !(Unit.Avoids & AvoidBlocking) && Test && !Next &&
+    const bool Waits = !(Unit.Opts.Avoids & AvoidBlocking) && Test && !Next &&
                        onlySpins(Test) && onlySpins(Body),
                IsDo = isa<DoStmt>(S);
     const auto EmitTest = [&](const char *Form) {

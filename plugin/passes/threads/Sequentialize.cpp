@@ -23,7 +23,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "passes/threads/Sequentialize.h"
+#include "passes/lower/Pass.h"
 #include "passes/threads/Resumable.h"
 #include "shared/code/Fixed.h"
 #include "support/Compat.h"
@@ -114,11 +114,9 @@ public:
       writeStart(S);
     if (functionNamed(IsAlone, Context))
       Used.push_back(IsAlone);
-    if (IsForTesters && IsSequentialized) {
+    if (IsForTesters && IsSequentialized)
       Unit.keep(P.Main->Decl->getLocation(), "the scheduler is for testers",
-                "it omits some schedules");
-      Unit.Left.back().Kind = Unlowered::Unsound;
-    }
+                "it omits some schedules", Unlowered::Unsound);
     if (Unit.Opts.WaitsAreErrors)
       reportBlockingModels();
     bool UsesHeap = false;
@@ -189,13 +187,12 @@ public:
     if (V->getInit() && V->getTypeSourceInfo()->getType()->isIncompleteType())
       refuse(Unit, V->getLocation(), "thread-local array has no explicit size");
     if (P.escapes(V->getCanonicalDecl()) && !isModelCode(*V) &&
-        functionNamed(ValidMemory, Context)) {
+        functionNamed(ValidMemory, Context))
       Unit.keep(V->getLocation(),
                 "the address of this thread-local variable escapes",
                 "the per-thread copies are merged into one object whose "
-                "lifetime never ends");
-      Unit.Left.back().Kind = Unlowered::Unsound;
-    }
+                "lifetime never ends",
+                Unlowered::Unsound);
     if (const Expr *Init = V->getInit()) {
       const TokenRange Range = Unit.rangeOf(*Init);
       Spelled.set(Range, c::quote("{$0}", c::list(Codes(P.Threads,
@@ -234,13 +231,11 @@ private:
         for (const Plan::Function *G : C.Targets)
           if (StringRef Name = nameOf(G->Decl);
               Name.consume_front("__model_"),
-              isModelCode(*G->Decl) && (has(Name, Trait::Waits) ||
-                                        has(Name, Trait::OrdersThreads))) {
-            Unit.keep(C.E->getBeginLoc(),
-                      ("'" + Name + "' may block forever").str(),
-                      "executions that block here are not checked");
-            Unit.Left.back().Kind = Unlowered::Unsound;
-          }
+              isModelCode(*G->Decl) &&
+                  (has(Name, Trait::Waits) || has(Name, Trait::OrdersThreads)))
+            Unit.keep(C.E->getBeginLoc(), "'" + Name + "' may block forever",
+                      "executions that block here are not checked",
+                      Unlowered::Unsound);
   }
 
   /// Replaces a call of pthread_create by a function that is specialized for
@@ -439,7 +434,7 @@ private:
   ASTContext &Context;
   const Plan P;
   Spelling Spelled;
-  const bool IsForTesters = Unit.Avoids & AvoidBlocking;
+  const bool IsForTesters = Unit.Opts.Avoids & AvoidBlocking;
   bool IsSequentialized = false;
   std::string MainName;
   Codes Own; ///< Functions to emit after those of turns.c.
