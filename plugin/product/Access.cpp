@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "product/Access.h"
+#include "product/Nodes.h"
 #include "support/ast/Visitor.h"
 
 using namespace clang;
@@ -9,12 +10,10 @@ using namespace clang;
 namespace transver {
 
 bool isAccessPattern(const CExpr &Pattern) {
-  if (Pattern.K != CExpr::Kind::Call || Pattern.Operands.size() != 2 ||
-      Pattern.Operands[0]->K != CExpr::Kind::Name)
-    return false;
-  StringRef Keyword = Pattern.Operands[0]->Text;
-  return Keyword == "READ" || Keyword == "WRITE" || Keyword == "UPDATE" ||
-         Keyword == "ACCESS";
+  const StringRef Keyword = calleeName(&Pattern);
+  return Pattern.Operands.size() == 2 &&
+         (Keyword == "READ" || Keyword == "WRITE" || Keyword == "UPDATE" ||
+          Keyword == "ACCESS");
 }
 
 const Expr *accessedBy(const CExpr &Pattern, const Operation &Op) {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "product/ElementText.h"
-#include "automaton/print/Print.h"
+#include "product/Nodes.h"
 #include "support/Types.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/Decl.h"
@@ -61,13 +61,7 @@ std::string ElementText::of(const VarDecl *V) {
   return V->getNameAsString();
 }
 
-std::string ElementText::of(const Expr *E) {
-  std::string Text;
-  llvm::raw_string_ostream OS(Text);
-  printExpr(OS, *convert(E), nullptr);
-  OS.flush();
-  return Text;
-}
+std::string ElementText::of(const Expr *E) { return exprText(*convert(E)); }
 
 std::unique_ptr<CExpr> ElementText::convert(const Expr *E) {
   E = E->IgnoreParenImpCasts();

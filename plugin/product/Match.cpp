@@ -4,6 +4,7 @@
 #include "product/Match.h"
 
 #include "product/Access.h"
+#include "product/Nodes.h"
 #include "support/Compat.h"
 #include "support/Convert.h"
 #include "support/Fits.h"
@@ -320,10 +321,8 @@ bool isUnknown(const FunctionDecl &F) {
 }
 
 ConversionPattern conversionPattern(const CExpr &Pattern) {
-  if (Pattern.K != CExpr::Kind::Call || Pattern.Operands.size() != 2 ||
-      Pattern.Operands[0]->K != CExpr::Kind::Name)
-    return ConversionPattern::None;
-  StringRef Name = Pattern.Operands[0]->Text;
+  const StringRef Name =
+      Pattern.Operands.size() == 2 ? calleeName(&Pattern) : "";
   return Name == "CONVERSION" ? ConversionPattern::Implicit
          : Name == "CAST"     ? ConversionPattern::Written
                               : ConversionPattern::None;
@@ -433,8 +432,6 @@ static void addDetail(const Trigger &T, CFADetail &Wanted) {
                     X.Operands[0]->Text != "UPDATE";
     Wanted.Conversions |= conversionPattern(X) != ConversionPattern::None;
   }
-  for (const std::unique_ptr<Trigger> &Part : T.Operands)
-    addDetail(*Part, Wanted);
 }
 
 CFADetail detailFor(const Automaton &A) {
@@ -443,7 +440,8 @@ CFADetail detailFor(const Automaton &A) {
   for (const State &S : A.States) {
     Wanted.Loops |= S.Where == At::LoopHead;
     for (const Transition &T : S.Transitions)
-      addDetail(*T.When, Wanted);
+      forEachNode(*T.When,
+                  [&](const Trigger &Part) { addDetail(Part, Wanted); });
   }
   Wanted.Joins = Wanted.Loops || Wanted.Places || A.States.size() > 1;
   return Wanted;

@@ -4,6 +4,7 @@
 #include "product/ObservedEdges.h"
 #include "automaton/CParser.h"
 #include "product/Access.h"
+#include "product/Nodes.h"
 #include "support/ModelCode.h"
 #include "support/ast/Visitor.h"
 #include "support/options/Options.h"
@@ -81,26 +82,21 @@ void unconvert(Bindings &Bound, const ASTContext &Context) {
     }
 }
 
-void addCallPatterns(const Trigger &T, llvm::StringMap<CallPatterns> &All) {
-  for (const std::unique_ptr<Trigger> &Part : T.Operands)
-    addCallPatterns(*Part, All);
-  if (T.K != Trigger::Kind::Pattern ||
-      T.Pattern.K != CPattern::Kind::Expression)
-    return;
-  const bool IsAssigned = isAssignmentPattern(*T.Pattern.Expr);
-  const CExpr &Call =
-      IsAssigned ? *T.Pattern.Expr->Operands[1] : *T.Pattern.Expr;
-  if (Call.K != CExpr::Kind::Call || Call.Operands[0]->K != CExpr::Kind::Name)
-    return;
-  CallPatterns &Of = All[Call.Operands[0]->Text];
-  (IsAssigned ? Of.Assigned : Of.Alone) = true;
-}
-
 llvm::StringMap<CallPatterns> callPatternsOf(const Automaton &A) {
   llvm::StringMap<CallPatterns> All;
+  const auto Add = [&](const Trigger &T) {
+    const CExpr *E = T.Pattern.Expr.get();
+    if (!E || T.Pattern.K != CPattern::Kind::Expression)
+      return;
+    const bool IsAssigned = isAssignmentPattern(*E);
+    if (const StringRef Name =
+            calleeName(IsAssigned ? E->Operands[1].get() : E);
+        !Name.empty())
+      (IsAssigned ? All[Name].Assigned : All[Name].Alone) = true;
+  };
   for (const State &S : A.States)
     for (const Transition &T : S.Transitions)
-      addCallPatterns(*T.When, All);
+      forEachNode(*T.When, Add);
   return All;
 }
 

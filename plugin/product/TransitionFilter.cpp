@@ -4,6 +4,7 @@
 #include "product/TransitionFilter.h"
 #include "product/Access.h"
 #include "product/Match.h"
+#include "product/Nodes.h"
 #include "product/ObservedEdges.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
@@ -157,18 +158,6 @@ bool mayMatch(const Trigger &T, unsigned Kind, const FunctionDecl *Callee,
   }
 }
 
-void addCallees(const Trigger &T, llvm::StringSet<> &Names) {
-  const CExpr *Pattern =
-      T.K == Trigger::Kind::Pattern ? T.Pattern.Expr.get() : nullptr;
-  if (Pattern && isAssignmentPattern(*Pattern))
-    Pattern = Pattern->Operands[1].get();
-  if (Pattern && Pattern->K == CExpr::Kind::Call &&
-      Pattern->Operands[0]->K == CExpr::Kind::Name)
-    Names.insert(Pattern->Operands[0]->Text);
-  for (const auto &Part : T.Operands)
-    addCallees(*Part, Names);
-}
-
 } // namespace
 
 bool mayEndProgram(const FunctionDecl &F) {
@@ -184,7 +173,11 @@ Candidates::Candidates(const Automaton &A)
       Required.Tests |= mentions(*T.When, Trigger::Kind::Test);
       Required.Use |= T.Where && mentions(*T.Where, TypeTest::Kind::Used);
       Required.Statements |= mentions(*T.When, Trigger::Kind::Statement);
-      addCallees(*T.When, CalleeNames);
+      forEachNode(*T.When, [&](const Trigger &Part) {
+        const CExpr *E = Part.Pattern.Expr.get();
+        CalleeNames.insert(calleeName(
+            E && isAssignmentPattern(*E) ? E->Operands[1].get() : E));
+      });
     }
 }
 

@@ -13,6 +13,7 @@
 #include "output/ProgramFacts.h"
 #include "output/Report.h"
 #include "product/Access.h"
+#include "product/Nodes.h"
 #include "support/Library.h"
 #include "support/Locations.h"
 #include "support/ModelCode.h"
@@ -77,17 +78,13 @@ static std::string findAddressBitsCaveat(UnitCFAs &CFAs, const Options &Opts) {
                    At.getFilename() + ":" + std::to_string(At.getLine());
 }
 
-static bool matchesCallOf(const Trigger &T, StringRef Name) {
-  const CExpr *E = T.Pattern.Expr.get();
-  return (E && E->K == CExpr::Kind::Call && E->Operands[0]->Text == Name) ||
-         llvm::any_of(T.Operands, [&](const auto &Part) {
-           return matchesCallOf(*Part, Name);
-         });
-}
-
 static bool matchesCallOf(const Automaton &A, StringRef Name) {
+  const auto Calls = [&](const Trigger &T) {
+    const CExpr *E = T.Pattern.Expr.get();
+    return E && E->K == CExpr::Kind::Call && E->Operands[0]->Text == Name;
+  };
   return A.anyTransition(
-      [&](const Transition &T) { return matchesCallOf(*T.When, Name); });
+      [&](const Transition &T) { return hasNode(*T.When, Calls); });
 }
 
 /// Returns false if \p A observes no function that could serve as a callback.

@@ -4,6 +4,7 @@
 #include "weave/OpenUnit.h"
 #include "analysis/effects/CallGraph.h"
 #include "product/CallTargets.h"
+#include "product/Nodes.h"
 #include "support/Library.h"
 #include "support/ast/Children.h"
 #include "weave/discharge/AutomatonQueries.h"
@@ -41,45 +42,22 @@ std::vector<IndirectCallee> getIndirectCallees(const ASTContext &Context) {
           {"abort", Void, {}}};
 }
 
-bool namesCallee(const CExpr *E, StringRef Name) {
-  return E && ((E->K == CExpr::Kind::Call &&
-                (E->Operands[0]->Text == Name ||
-                 namesFunction(*E->Operands[0], Name))) ||
-               llvm::any_of(E->Operands, [&](const auto &Part) {
-                 return namesCallee(Part.get(), Name);
-               }));
-}
-
 bool namesCallee(const Trigger &T, StringRef Name) {
-  if (T.K == Trigger::Kind::FunctionCall)
-    return T.Text == Name;
-  return (T.K == Trigger::Kind::Exit && isProgramEnd(Name)) ||
-         namesCallee(T.Pattern.Expr.get(), Name) ||
-         namesCallee(T.Pattern.Init.get(), Name) ||
-         llvm::any_of(T.Operands, [&](const auto &Part) {
-           return namesCallee(*Part, Name);
+  const auto IsTrigger = [&](const Trigger &Part) {
+    return Part.K == Trigger::Kind::FunctionCall
+               ? Part.Text == Name
+               : Part.K == Trigger::Kind::Exit && isProgramEnd(Name);
+  };
+  return hasNode(T, IsTrigger) || hasPatternNode(T, [&](const CExpr &E) {
+           return E.K == CExpr::Kind::Call &&
+                  (E.Operands[0]->Text == Name ||
+                   namesFunction(*E.Operands[0], Name));
          });
 }
 
 bool observesCallsOf(const Automaton &A, StringRef Name) {
   return A.anyTransition(
       [&](const Transition &T) { return namesCallee(*T.When, Name); });
-}
-
-/// Adds the names in \p E to \p Words.
-void addWords(const CExpr *E, llvm::StringSet<> &Words) {
-  if (!E)
-    return;
-  Words.insert(E->Text);
-  for (const auto &Part : E->Operands)
-    addWords(Part.get(), Words);
-}
-
-void addWords(const Trigger &T, llvm::StringSet<> &Words) {
-  addWords(T.Pattern.Expr.get(), Words);
-  addWords(T.Pattern.Init.get(), Words);
-  for (const auto &Part : T.Operands)
-    addWords(*Part, Words);
 }
 
 /// Returns true if \p A treats a call of \p Name differently if the unit defines it.
@@ -217,7 +195,8 @@ llvm::StringSet<> findObservedFunctions(const Automaton &A,
   bool MayNameAny = false;
   for (const State &S : A.States)
     for (const Transition &T : S.Transitions) {
-      addWords(*T.When, Words);
+      hasPatternNode(
+          *T.When, [&](const CExpr &E) { return Words.insert(E.Text), false; });
       MayNameAny |= mentions(*T.When, Trigger::Kind::FunctionCall);
     }
   for (const ValueDecl *D : Decls)

@@ -9,6 +9,7 @@
 #include "output/Object.h"
 #include "product/Access.h"
 #include "product/Match.h"
+#include "product/Nodes.h"
 #include "product/bind/ExpandMacros.h"
 #include "clang/Frontend/TextDiagnosticBuffer.h"
 #include "llvm/ADT/StringExtras.h"
@@ -43,13 +44,6 @@ struct Fragment {
 
   bool isPattern() const { return Role == ExprRole::Pattern; }
 };
-
-/// Visits \p E and its descendants in preorder.
-void forEachNode(CExpr &E, function_ref<void(CExpr &)> Visit) {
-  Visit(E);
-  for (const auto &Operand : E.Operands)
-    forEachNode(*Operand, Visit);
-}
 
 /// Returns the name that \p E calls, or null.
 CExpr *calledName(const CExpr &E) {
@@ -460,12 +454,9 @@ private:
                   !AreDefined && F.Role == ExprRole::Test ? ExprRole::Action
                                                           : F.Role,
                   Diags);
-    if (Diags.mark().Errors != Errors && !F.Subject.empty()) {
-      std::string Text;
-      raw_string_ostream OS(Text);
-      printExpr(OS, **F.Expr, nullptr);
-      Diags.note(F.Range, "the expression expands to '" + OS.str() + "'");
-    }
+    if (Diags.mark().Errors != Errors && !F.Subject.empty())
+      Diags.note(F.Range,
+                 "the expression expands to '" + exprText(**F.Expr) + "'");
   }
 
   /// Expands, checks and removes all elements of Fragments.

@@ -5,6 +5,7 @@
 #include "analysis/value/IntervalTransfer.h"
 #include "product/Access.h"
 #include "product/Match.h"
+#include "product/Nodes.h"
 #include "product/Product.h"
 #include "support/Compat.h"
 #include "support/HiddenAccesses.h"
@@ -58,12 +59,7 @@ bool onlyChecksLeaks(const Automaton &A) {
 /// whose calls the trigger \p T matches. Returns an empty string if \p T is not
 /// a call pattern.
 static StringRef calleeOf(const Trigger &T) {
-  const CExpr *E =
-      T.K == Trigger::Kind::Pattern ? T.Pattern.Expr.get() : nullptr;
-  return E && E->K == CExpr::Kind::Call &&
-                 E->Operands[0]->K == CExpr::Kind::Name
-             ? StringRef(E->Operands[0]->Text)
-             : StringRef();
+  return calleeName(T.Pattern.Expr.get());
 }
 
 namespace {
@@ -85,12 +81,9 @@ struct Adders {
       return llvm::all_of(
           T.Operands,
           [&](const std::unique_ptr<Trigger> &Part) { return collect(*Part); });
-    if (T.K != Trigger::Kind::Pattern || !T.Pattern.Expr ||
-        T.Pattern.Expr->K != CExpr::Kind::Call ||
-        T.Pattern.Expr->Operands[0]->K != CExpr::Kind::Name)
+    if (calleeOf(T).empty())
       return false;
-    const CExpr &Callee = *T.Pattern.Expr->Operands[0];
-    Callees.push_back(&Callee);
+    Callees.push_back(T.Pattern.Expr->Operands[0].get());
     return true;
   }
 };
@@ -165,12 +158,8 @@ bool neverAddsBlocks(const Automaton &A, ASTContext &Context,
 
 bool matchesAccesses(const Automaton &A) {
   return A.anyTransition([](const Transition &T) {
-    const CExpr *Pattern = T.When->K == Trigger::Kind::Pattern
-                               ? T.When->Pattern.Expr.get()
-                               : nullptr;
     return (T.Where && mentions(*T.Where, TypeTest::Kind::Access)) ||
-           (Pattern && Pattern->K == CExpr::Kind::Call &&
-            Pattern->Operands[0]->Text == "ACCESS");
+           calleeOf(*T.When) == "ACCESS";
   });
 }
 
@@ -214,12 +203,9 @@ std::unique_ptr<Automaton> cloneWithoutTransitions(const Automaton &A) {
   return Idle;
 }
 
-static bool hasPattern(const Trigger &T) {
+static bool isPattern(const Trigger &T) {
   return T.K == Trigger::Kind::Pattern || T.K == Trigger::Kind::Text ||
-         T.K == Trigger::Kind::Regex || T.K == Trigger::Kind::FunctionCall ||
-         llvm::any_of(T.Operands, [](const std::unique_ptr<Trigger> &Part) {
-           return hasPattern(*Part);
-         });
+         T.K == Trigger::Kind::Regex || T.K == Trigger::Kind::FunctionCall;
 }
 
 /// Returns true if \p T matches only calls that end the program.
@@ -243,7 +229,7 @@ static bool onlyPrints(const Transition &T, unsigned Q) {
 bool expectsOperations(const Automaton &A) {
   for (unsigned Q = 0; Q < A.States.size(); ++Q)
     for (const Transition &T : A.States[Q].Transitions)
-      if (hasPattern(*T.When) && !matchesProgramEnd(*T.When) &&
+      if (hasNode(*T.When, isPattern) && !matchesProgramEnd(*T.When) &&
           !onlyPrints(T, Q))
         return true;
   return false;

@@ -7,6 +7,7 @@
 #include "analysis/value/IntervalAnalysis.h"
 #include "analysis/value/MemoryFacts.h"
 #include "analysis/value/StackUsage.h"
+#include "product/Nodes.h"
 #include "support/Library.h"
 #include "support/Types.h"
 #include "weave/discharge/AutomatonQueries.h"
@@ -62,8 +63,7 @@ ValueFacts InferredFacts::about(const Expr *E) const {
 
 bool InferredFacts::proves(const CExpr &Condition,
                            const Bindings &Bound) const {
-  if (Condition.K == CExpr::Kind::Call &&
-      Condition.Operands[0]->Text == "ALIGNED")
+  if (calleeName(&Condition) == "ALIGNED")
     return ArePointersAligned;
   const auto ArithOf = [&](const Expr *E, Arith &A) {
     return getArith(E, Context, A);
@@ -73,9 +73,7 @@ bool InferredFacts::proves(const CExpr &Condition,
 
 bool InferredFacts::isVacuous(const CExpr &Condition, const Bindings &Bound,
                               const Site &S) const {
-  if (Condition.K != CExpr::Kind::Call)
-    return false;
-  const StringRef Block = Condition.Operands[0]->Text;
+  const StringRef Block = calleeName(&Condition);
   return (Block == "REACHABLE" && isReachable(S)) ||
          (Block == "IF_PROVED" && !proves(*Condition.Operands[1], Bound)) ||
          (Block == "INFERRED" &&

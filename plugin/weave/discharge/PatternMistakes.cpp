@@ -4,6 +4,7 @@
 #include "weave/discharge/PatternMistakes.h"
 #include "output/Input.h"
 #include "product/Access.h"
+#include "product/Nodes.h"
 #include "support/Library.h"
 #include "support/Types.h"
 #include "weave/OpenUnit.h"
@@ -34,25 +35,20 @@ struct NamedCallee {
 };
 using NamedCallees = SmallVector<NamedCallee, 2>;
 
-void addCallees(const CExpr &E, NamedCallees &Into) {
-  if (E.K == CExpr::Kind::Call)
-    if (const CExpr &Callee = *E.Operands[0];
-        Callee.K == CExpr::Kind::Name && !namesClass(Callee) &&
-        !isAccessPattern(E) && conversionPattern(E) == ConversionPattern::None)
-      Into.push_back({Callee.Text, Callee.Range, &E});
-  for (const auto &Operand : E.Operands)
-    addCallees(*Operand, Into);
-}
-
-NamedCallees calleesOf(const Trigger &T) {
+NamedCallees calleesOf(const Trigger &Root) {
   NamedCallees All;
-  if (T.K == Trigger::Kind::FunctionCall)
-    All.push_back({T.Text, T.Range, nullptr});
-  for (const CExpr *E : {T.Pattern.Expr.get(), T.Pattern.Init.get()})
-    if (E)
-      addCallees(*E, All);
-  for (const auto &Part : T.Operands)
-    llvm::append_range(All, calleesOf(*Part));
+  const auto Add = [&](const CExpr &E) {
+    if (!calleeName(&E).empty() && !namesClass(*E.Operands[0]) &&
+        !isAccessPattern(E) && conversionPattern(E) == ConversionPattern::None)
+      All.push_back({calleeName(&E), E.Operands[0]->Range, &E});
+  };
+  forEachNode(Root, [&](const Trigger &T) {
+    if (T.K == Trigger::Kind::FunctionCall)
+      All.push_back({T.Text, T.Range, nullptr});
+    for (const CExpr *E : {T.Pattern.Expr.get(), T.Pattern.Init.get()})
+      if (E)
+        forEachNode(*E, Add);
+  });
   return All;
 }
 
@@ -186,14 +182,6 @@ std::vector<Mistake> findWrongCalls(const Automaton &A,
   return Found;
 }
 
-bool isError(const Automaton &A, const Transition &T) {
-  return T.To == Transition::Target::Error ||
-         (T.To == Transition::Target::State && A.States[T.ToState].IsTarget) ||
-         llvm::any_of(T.Actions, [](const Action &Each) {
-           return Each.K == Action::Kind::Assert;
-         });
-}
-
 /// Returns the undeclared function that keeps \p A from every error, if that is
 /// the reason why it cannot reach one.
 std::optional<Mistake> explainVacuity(const Automaton &A,
@@ -210,7 +198,7 @@ std::optional<Mistake> explainVacuity(const Automaton &A,
         Missing = Missing ? Missing : Unknown;
         continue;
       }
-      if (isError(A, T))
+      if (leadsToError(T, A) || hasAction(T, Action::Kind::Assert))
         return {};
       if (T.To == Transition::Target::State && !Seen[T.ToState]) {
         Seen[T.ToState] = true;

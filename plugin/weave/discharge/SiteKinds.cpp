@@ -3,6 +3,7 @@
 
 #include "weave/discharge/SiteKinds.h"
 #include "output/Report.h"
+#include "product/Nodes.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "weave/discharge/InferredFacts.h"
@@ -45,13 +46,9 @@ bool holdsAlways(const Site &S, const UnitWeave &Unit,
 
 /// Returns true if \p T makes every call of the function \p Name an error.
 static bool forbids(const Transition &T, StringRef Name) {
-  const Trigger &When = *T.When;
+  const CPattern &P = T.When->Pattern;
   return T.To == Transition::Target::Error && T.Actions.empty() &&
-         When.K == Trigger::Kind::Pattern &&
-         When.Pattern.K == CPattern::Kind::Expression &&
-         When.Pattern.Expr->K == CExpr::Kind::Call &&
-         When.Pattern.Expr->Operands[0]->K == CExpr::Kind::Name &&
-         When.Pattern.Expr->Operands[0]->Text == Name;
+         P.K == CPattern::Kind::Expression && calleeName(P.Expr.get()) == Name;
 }
 
 bool forbidsCallsOf(ArrayRef<const Automaton *> Automata, StringRef Name) {
@@ -84,9 +81,7 @@ bool needsNoCode(const Site &S, const Automaton &A, const Ghosts &G,
                             return Act.K == Action::Kind::Caveat ||
                                    (Forgets && Act.K == Action::Kind::Do);
                           }) &&
-             Alt.T->To == Transition::Target::State &&
-             !(Alt.T->ToState < A.States.size() &&
-               A.States[Alt.T->ToState].IsTarget);
+             Alt.T->To == Transition::Target::State && !leadsToError(*Alt.T, A);
     });
   });
 }

@@ -3,6 +3,7 @@
 
 #include "weave/discharge/Unobserved.h"
 #include "product/Match.h"
+#include "product/Nodes.h"
 #include "support/ast/Visitor.h"
 #include "weave/unit/Places.h"
 #include "clang/AST/Attr.h"
@@ -41,30 +42,15 @@ bool excludesFunctions(const TypeTest &Test, unsigned Capture) {
          Test.Operands[0]->Capture == Capture;
 }
 
-/// Returns true if \p T may match a call of the cleanup function \p F.
-bool mayMatchCall(const Trigger &T, const FunctionDecl &F) {
-  switch (T.K) {
-  case Trigger::Kind::Pattern: {
+/// Returns true if \p Root may match a call of the cleanup function \p F, whose
+/// result is never assigned.
+bool mayMatchCall(const Trigger &Root, const FunctionDecl &F) {
+  return hasNode(Root, [&](const Trigger &T) {
     const CExpr *E = T.Pattern.Expr.get();
-    if (E && E->K == CExpr::Kind::Binary && E->Text == "=")
-      return false; // The result of a cleanup function is never assigned.
     if (!E || E->K != CExpr::Kind::Call)
-      return false;
-    const CExpr &Callee = *E->Operands[0];
-    return Callee.K != CExpr::Kind::Name ||
-           namesFunction(Callee, F.getNameAsString());
-  }
-  case Trigger::Kind::FunctionCall:
-    return T.Text == F.getNameAsString();
-  case Trigger::Kind::Not:
-  case Trigger::Kind::And:
-  case Trigger::Kind::Or:
-    return llvm::any_of(T.Operands, [&](const std::unique_ptr<Trigger> &Part) {
-      return mayMatchCall(*Part, F);
-    });
-  default:
-    return false;
-  }
+      return T.K == Trigger::Kind::FunctionCall && T.Text == F.getName();
+    return calleeName(E).empty() || namesFunction(*E->Operands[0], F.getName());
+  });
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/AssignedFlags.h"
+#include "product/Nodes.h"
 #include "support/Types.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/InferredFacts.h"
@@ -11,34 +12,16 @@ using namespace clang;
 namespace transver {
 namespace {
 
-void collectAssignedCaptures(const CExpr &E,
-                             llvm::SmallVectorImpl<unsigned> &Into) {
-  if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
-      (E.Operands[0]->Text == "ASSIGNED" ||
-       E.Operands[0]->Text == "INITIALIZED"))
-    Into.push_back(E.Operands[1]->Number);
-  for (const auto &Operand : E.Operands)
-    collectAssignedCaptures(*Operand, Into);
-}
-
-void collectAssignedCaptures(const CStmt &S,
-                             llvm::SmallVectorImpl<unsigned> &Into) {
-  if (S.Expr)
-    collectAssignedCaptures(*S.Expr, Into);
-  for (const auto &Child : S.Children)
-    collectAssignedCaptures(*Child, Into);
-}
-
 /// Returns the numbers of the captured operands that the actions of \p T test
 /// for initialization with ASSIGNED.
 llvm::SmallVector<unsigned, 2> getAssignedCaptures(const Transition &T) {
   llvm::SmallVector<unsigned, 2> Captures;
-  for (const Action &Act : T.Actions) {
-    if (Act.Expr)
-      collectAssignedCaptures(*Act.Expr, Captures);
-    if (Act.Body)
-      collectAssignedCaptures(*Act.Body, Captures);
-  }
+  for (const Action &Act : T.Actions)
+    for (const CExpr *Root : expressionsOf(Act))
+      forEachNode(*Root, [&](const CExpr &E) {
+        if (calleeName(&E) == "ASSIGNED" || calleeName(&E) == "INITIALIZED")
+          Captures.push_back(E.Operands[1]->Number);
+      });
   return Captures;
 }
 

@@ -3,6 +3,7 @@
 
 #include "weave/ghost/Blocks.h"
 #include "automaton/Monitors.h"
+#include "product/Nodes.h"
 #include "support/Types.h"
 #include "weave/discharge/UntrackedPointers.h"
 #include "weave/ghost/Arrays.h"
@@ -110,36 +111,21 @@ SmallVector<c::Substitution, 12> holesOfSet(const std::string &Stem,
   return Substitutions;
 }
 
-bool usesBuildingBlock(const CExpr &E, StringRef Keyword) {
-  if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
-      E.Operands[0]->Text == Keyword)
-    return true;
-  return llvm::any_of(E.Operands, [&](const auto &Part) {
-    return usesBuildingBlock(*Part, Keyword);
+/// Returns true if \p Root reads one of the automaton variables \p Locals.
+bool reads(const CExpr &Root, llvm::ArrayRef<Local> Locals) {
+  return hasNode(Root, [&](const CExpr &E) {
+    return E.K == CExpr::Kind::Name &&
+           llvm::any_of(Locals,
+                        [&](const Local &L) { return L.Name == E.Text; });
   });
-}
-
-/// Returns true if \p E reads one of the automaton variables \p Locals.
-bool reads(const CExpr &E, llvm::ArrayRef<Local> Locals) {
-  return (E.K == CExpr::Kind::Name &&
-          llvm::any_of(Locals,
-                       [&](const Local &L) { return L.Name == E.Text; })) ||
-         llvm::any_of(E.Operands,
-                      [&](const auto &Part) { return reads(*Part, Locals); });
-}
-
-bool usesBuildingBlock(const CStmt &S, StringRef Keyword) {
-  return (S.Expr && usesBuildingBlock(*S.Expr, Keyword)) ||
-         llvm::any_of(S.Children, [&](const auto &Part) {
-           return usesBuildingBlock(*Part, Keyword);
-         });
 }
 
 } // namespace
 
 bool usesBuildingBlock(const Action &Act, StringRef Keyword) {
-  return (Act.Expr && usesBuildingBlock(*Act.Expr, Keyword)) ||
-         (Act.Body && usesBuildingBlock(*Act.Body, Keyword));
+  const auto IsCall = [&](const CExpr &E) { return calleeName(&E) == Keyword; };
+  return llvm::any_of(expressionsOf(Act),
+                      [&](const CExpr *E) { return hasNode(*E, IsCall); });
 }
 
 bool usesBuildingBlock(const Automaton &A, StringRef Keyword) {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/SiteText.h"
-#include "automaton/print/Print.h"
+#include "product/Nodes.h"
 #include "weave/shadow/Plan.h"
 #include "weave/unit/Instance.h"
 #include "weave/unit/Places.h"
@@ -67,13 +67,8 @@ SourceLocation locationOf(const Site &S, const FunctionDecl &F) {
 
 /// Returns true if taking the transition \p T of \p A can be a violation.
 static bool canFail(const Transition &T, const Automaton &A) {
-  return T.To == Transition::Target::Error ||
-         T.To == Transition::Target::Goal ||
-         (T.To == Transition::Target::State && T.ToState < A.States.size() &&
-          A.States[T.ToState].IsTarget) ||
-         llvm::any_of(T.Actions, [](const Action &Act) {
-           return Act.K == Action::Kind::Assert;
-         });
+  return leadsToError(T, A) || T.To == Transition::Target::Goal ||
+         hasAction(T, Action::Kind::Assert);
 }
 
 /// Records the text around \p Loc in \p O, if it is in preprocessed code.
@@ -128,12 +123,8 @@ std::string monitorMessage(const Automaton &A, const Transition &T,
   if (!A.Shadows.empty())
     return "the state of the program repeats";
   const CExpr &E = *Assertion->Expr;
-  if (E.K == CExpr::Kind::Call && E.Operands[0]->Text == "FITS")
-    return "the result does not fit its type";
-  std::string Condition;
-  llvm::raw_string_ostream OS(Condition);
-  printExpr(OS, E, nullptr);
-  return OS.str() + " does not hold";
+  return calleeName(&E) == "FITS" ? "the result does not fit its type"
+                                  : exprText(E) + " does not hold";
 }
 
 /// Returns the source text of the captures that the messages of \p S mention,
@@ -199,9 +190,7 @@ SmallVector<std::string, 1> messagesOf(const Site &S, const UnitWeave &Unit) {
       for (const Action &Act : T.Actions)
         if (Act.K == Action::Kind::Assert && Act.Expr)
           Add(T, &Act);
-      if (T.To == Transition::Target::Error ||
-          (T.To == Transition::Target::State && T.ToState < A.States.size() &&
-           A.States[T.ToState].IsTarget))
+      if (leadsToError(T, A))
         Add(T, nullptr);
     }
   return Messages;

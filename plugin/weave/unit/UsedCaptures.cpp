@@ -3,6 +3,7 @@
 
 #include "weave/unit/UsedCaptures.h"
 #include "automaton/CParser.h"
+#include "product/Nodes.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -19,8 +20,7 @@ static void addCaptures(const CExpr &E, UsedCaptures &Into,
   }
   if (E.K == CExpr::Kind::Element && E.HoldsStrings)
     return; // A set of strings uses the capture's source text, not its value.
-  if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name) {
-    StringRef Block = E.Operands[0]->Text;
+  if (const StringRef Block = calleeName(&E); !Block.empty()) {
     Into.Fits |= Block == "FITS";
     if (Block == "FITS" || Block == "ASSIGNED" ||
         getBlockSubject(Block) == BlockSubject::Type)
@@ -31,30 +31,17 @@ static void addCaptures(const CExpr &E, UsedCaptures &Into,
     addCaptures(*Operand, Into, IsLocated);
 }
 
-static void addCaptures(const CStmt &S, UsedCaptures &Into) {
-  if (S.Expr)
-    addCaptures(*S.Expr, Into);
-  for (const auto &Child : S.Children)
-    addCaptures(*Child, Into);
-}
-
-static void addCaptures(const Trigger &T, UsedCaptures &Into) {
-  if (T.K == Trigger::Kind::Test)
-    addCaptures(*T.Expr, Into);
-  for (const auto &Operand : T.Operands)
-    addCaptures(*Operand, Into);
-}
-
 UsedCaptures capturesOf(const Transition &T) {
   UsedCaptures Used, Assumed;
-  addCaptures(*T.When, Used);
+  forEachNode(*T.When, [&](const Trigger &Part) {
+    if (Part.K == Trigger::Kind::Test)
+      addCaptures(*Part.Expr, Used);
+  });
   for (const Action &Act : T.Actions) {
     if (Act.Expr && Act.K == Action::Kind::Assume)
       addCaptures(*Act.Expr, Assumed);
-    if (Act.Expr)
-      addCaptures(*Act.Expr, Used);
-    if (Act.Body)
-      addCaptures(*Act.Body, Used);
+    for (const CExpr *E : expressionsOf(Act))
+      addCaptures(*E, Used);
   }
   Used.Assumed = std::move(Assumed.Numbers);
   return Used;

@@ -29,12 +29,6 @@ bool saves(const Firing &F, const CStmt &S) {
                });
 }
 
-bool chooses(const CExpr &E) {
-  return isBlock(E, "NONDET") || llvm::any_of(E.Operands, [](const auto &Part) {
-           return chooses(*Part);
-         });
-}
-
 void addConjuncts(const CExpr &E, SmallVectorImpl<const CExpr *> &Into) {
   if (E.K != CExpr::Kind::Binary || E.Text != "&&")
     return Into.push_back(&E);
@@ -48,7 +42,10 @@ void addConjuncts(const CExpr &E, SmallVectorImpl<const CExpr *> &Into) {
 /// executed, so that it also holds whenever a save is scheduled
 /// (weave/ghost/Schedule.cpp).
 Code conditionOf(Firing &F, const CExpr &E, const CStmt &Then) {
-  if (!chooses(E) || !saves(F, Then))
+  const auto Chooses = [](const CExpr &Part) {
+    return isBlock(Part, "NONDET");
+  };
+  if (!hasNode(E, Chooses) || !saves(F, Then))
     return markCondition(F, E.Range, F.expression(E));
   addConjuncts(E, F.SaveConditions);
   const Code Text = F.expression(E), &Due = F.shadowed()->Due;

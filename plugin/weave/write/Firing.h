@@ -115,8 +115,7 @@ private:
 /// Returns true if \p E is a call of \p Keyword, a built-in function (building
 /// block) of the automata language.
 inline bool isBlock(const CExpr &E, llvm::StringRef Keyword) {
-  return E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
-         E.Operands[0]->Text == Keyword;
+  return calleeName(&E) == Keyword;
 }
 
 /// Declares the expansion function of each building block in
@@ -125,6 +124,7 @@ inline bool isBlock(const CExpr &E, llvm::StringRef Keyword) {
 /// expression.
 #define BLOCK(WORD, ...) Code expand##WORD(Firing &F, const CExpr &Call);
 #include "automaton/BuildingBlocks.def"
+#include "product/Nodes.h"
 
 } // namespace transver
 

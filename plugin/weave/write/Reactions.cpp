@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/Reactions.h"
-#include "automaton/print/Print.h"
 #include "weave/Origins.h"
 #include "weave/write/Monitor.h"
 
@@ -101,16 +100,10 @@ bool excludeEachOther(const Alternative &X, const Alternative &Y) {
     const CExpr &E = *Test.first->Expr;
     bool IsNot = (E.K == CExpr::Kind::Binary && E.Text == "!=") ||
                  (E.K == CExpr::Kind::Prefix && E.Text == "!");
-    std::string Text;
-    llvm::raw_string_ostream OS(Text);
-    if (E.K == CExpr::Kind::Binary && (E.Text == "!=" || E.Text == "==")) {
-      printExpr(OS, *E.Operands[0], nullptr);
-      OS << " == ";
-      printExpr(OS, *E.Operands[1], nullptr);
-    } else {
-      printExpr(OS, IsNot ? *E.Operands[0] : E, nullptr);
-    }
-    OS.flush();
+    const std::string Text =
+        E.K == CExpr::Kind::Binary && (E.Text == "!=" || E.Text == "==")
+            ? exprText(*E.Operands[0]) + " == " + exprText(*E.Operands[1])
+            : exprText(IsNot ? *E.Operands[0] : E);
     return std::make_pair(Text, Test.second != IsNot);
   };
   // The tests of two transitions can be compared as text only if their captures

@@ -27,11 +27,9 @@ Code markAtomicStep(const Site &S, const Code &Text, bool IsCall,
   bool Changes = HasState;
   for (const Reaction &R : S.Reactions)
     for (const Alternative &Alt : R.Alternatives)
-      Changes |=
-          Alt.T->To == Transition::Target::Stop ||
-          llvm::any_of(Alt.T->Actions, [](const Action &Its) {
-            return Its.K == Action::Kind::Do || Its.K == Action::Kind::Assume;
-          });
+      Changes |= Alt.T->To == Transition::Target::Stop ||
+                 hasAction(*Alt.T, Action::Kind::Do) ||
+                 hasAction(*Alt.T, Action::Kind::Assume);
   // A library model runs as one atomic step. Instrumentation inside it that
   // only updates the tracked allocations or thread-local variables belongs to
   // that step and needs no context switch of its own.

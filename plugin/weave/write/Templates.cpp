@@ -3,7 +3,6 @@
 
 #include "weave/write/Templates.h"
 #include "automaton/CParser.h"
-#include "automaton/print/Print.h"
 #include "support/ast/LValue.h"
 #include "weave/unit/SiteText.h"
 #include "weave/write/Reactions.h"
@@ -92,14 +91,11 @@ void SiteTemplate::noteDependencies(const CExpr &E, const Ghosts &G) {
 }
 
 Code SiteTemplate::holeFor(const CExpr *E) {
-  std::string Text;
-  llvm::raw_string_ostream OS(Text);
-  if (E)
-    printExpr(OS, *E, nullptr);
+  const std::string Text = E ? exprText(*E) : "";
   for (unsigned I = 0; I < Holes.size(); ++I)
-    if (Holes[I].second == OS.str())
+    if (Holes[I].second == Text)
       return I < MaxOnes && CurrentOnes >> I & 1 ? Code(1) : c::hole(I);
-  Holes.push_back({E, OS.str()});
+  Holes.push_back({E, Text});
   return c::hole(Holes.size() - 1);
 }
 
