@@ -15,14 +15,12 @@ const Evaluation &Evaluator::get(const Expr *E, const Stmt *Whole,
   auto Found = Known.find({K, From, HasMarks});
   if (Found != Known.end())
     return Found->second;
-  auto Part = Parts.find(K);
-  if (Part == Parts.end())
-    Part = Parts
-               .emplace(K, CFA::buildPart(*Unit.Functions[I].Decl, E, Whole,
-                                          IsCondition, Unit.Context))
-               .first;
+  CFA::Part &Part = Parts[K];
+  if (!Part.Automaton)
+    Part = CFA::buildPart(*Unit.Functions[I].Decl, E, Whole, IsCondition,
+                          Unit.Context);
   return Known[{K, From, HasMarks}] =
-             evaluate(Part->second, IsCondition, From, HasMarks);
+             evaluate(Part, IsCondition, From, HasMarks);
 }
 
 bool Evaluator::addMark(const CFA &C, const Edge &E, Residual::State From,
@@ -35,9 +33,10 @@ bool Evaluator::addMark(const CFA &C, const Edge &E, Residual::State From,
         Product.after(From, Steps.getSteps(C)[Id]) == To)
       return false;
   auto [Before, New] = Result.Marks[Atom].try_emplace(E.Op.Truth, To);
-  if (!New && Before->second != To && !Result.Problem)
-    Result.Problem = "cannot unfold a branch condition that is evaluated in "
-                     "several automaton states";
+  if (!New && Before->second != To)
+    Result.reportProblem(
+        "cannot unfold a branch condition that is evaluated in "
+        "several automaton states");
   return true;
 }
 

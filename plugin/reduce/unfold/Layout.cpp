@@ -8,9 +8,7 @@ using namespace clang;
 
 namespace transver {
 
-static bool isLoop(const Stmt *S) {
-  return isa<WhileStmt>(S) || isa<ForStmt>(S) || isa<DoStmt>(S);
-}
+static bool isLoop(const Stmt *S) { return isa<WhileStmt, ForStmt, DoStmt>(S); }
 
 Layout::Layout(const FunctionDecl &F) { visit(F.getBody(), nullptr); }
 
@@ -23,15 +21,11 @@ ControlPoint Layout::successor(const Stmt *S) const {
       auto At = llvm::find(Compound->body(), S);
       if (++At != Compound->body_end())
         return {*At, ControlPoint::Kind::Before};
-    } else if (isa<WhileStmt>(Parent)) {
-      return {Parent, ControlPoint::Kind::Head};
-    } else if (const auto *For = dyn_cast<ForStmt>(Parent)) {
-      if (S == For->getInit())
-        return {For, ControlPoint::Kind::Head};
-      return {For, For->getInc() ? ControlPoint::Kind::Increment
-                                 : ControlPoint::Kind::Head};
-    } else if (isa<DoStmt>(Parent)) {
-      return {Parent, ControlPoint::Kind::Condition};
+    } else if (isLoop(Parent)) {
+      const auto *For = dyn_cast<ForStmt>(Parent);
+      return For && S == For->getInit()
+                 ? ControlPoint{For, ControlPoint::Kind::Head}
+                 : continueTarget(Parent);
     }
     // Nothing follows S in its parent, so use the parent's successor.
     S = Parent;
@@ -71,23 +65,13 @@ void Layout::visit(const Stmt *S, const DeclStmt *Region) {
   RegionOf[S] = Region;
   if (isa<Expr>(S))
     return;
-  if (const auto *Compound = dyn_cast<CompoundStmt>(S)) {
-    for (const Stmt *Child : Compound->body()) {
-      Parents[Child] = S;
-      visit(Child, Region);
-      if (const auto *D = dyn_cast<DeclStmt>(Child))
-        Region = D;
-    }
-    return;
-  }
   for (const Stmt *Child : S->children()) {
     if (!Child)
       continue;
     Parents[Child] = S;
     visit(Child, Region);
     if (const auto *D = dyn_cast<DeclStmt>(Child))
-      // A declaration here is the init clause of a `for`, whose scope includes
-      // the remaining children.
+      // Its scope includes the rest of the block or of the `for` statement.
       Region = D;
   }
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/unfold/ResidualCode.h"
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 
 namespace transver {
@@ -110,17 +111,11 @@ private:
         break;
       case ResidualCode::Kind::While:
       case ResidualCode::Kind::Do: {
-        Loop Own;
-        Own.Is = true;
-        Own.Continue = C.Target;
-        Own.Break = Next;
-        Labels LoopStart;
-        LoopStart.insert(C.Target);
         if (C.K == ResidualCode::Kind::While)
           open(C.Head, C.Line);
         else
           line("do {");
-        braces(C.First, LoopStart, Own);
+        braces(C.First, {C.Target}, {true, C.Target, Next});
         line("}");
         if (C.K == ResidualCode::Kind::Do)
           line(C.Head, C.Line);
@@ -165,12 +160,10 @@ private:
     bool NoFirst = isEmpty(C.First, Next), NoSecond = isEmpty(C.Second, Next);
     open(NoFirst && !NoSecond ? C.Negated : C.Head, C.Line);
     braces(NoFirst && !NoSecond ? C.Second : C.First, Next, In);
-    if (NoFirst || NoSecond) {
-      line("}");
-      return;
+    if (!NoFirst && !NoSecond) {
+      line("} else {");
+      braces(C.Second, Next, In);
     }
-    line("} else {");
-    braces(C.Second, Next, In);
     line("}");
   }
 

@@ -13,7 +13,6 @@
 #define TRANSVER_REDUCE_UNFOLD_RESIDUALCODE_H
 
 #include "shared/code/Code.h"
-#include "llvm/ADT/DenseSet.h"
 #include <vector>
 
 namespace transver {
@@ -43,7 +42,11 @@ struct ResidualCode {
     /// after it, and is printed in braces where that is necessary.
     Block,
   };
-  Kind K = Kind::Text;
+  explicit ResidualCode(Kind K, CodeLabel Target = 0) : K(K), Target(Target) {}
+  explicit ResidualCode(Code Head, Kind K = Kind::Text)
+      : K(K), Head(std::move(Head)) {}
+
+  Kind K;
   Code Head, Negated;
   /// Attributes the code to its source line (c::lineOf), if it has one.
   Code Line;

@@ -12,6 +12,7 @@
 #include "reduce/Reduce.h"
 #include "reduce/unfold/Unfold.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "weave/unit/UnitWeave.h"
 #include "clang/AST/Attr.h"
 
@@ -44,13 +45,9 @@ public:
     Names.Cut = c::call(R.CutFunction);
     Names.State = R.Fresh.fresh("state");
     Names.LabelStem = R.Fresh.fresh("l");
-    Names.ReturnsState = [this](unsigned I, Residual::State S) {
-      return S != 0 && this->R.Product.exits(I, S).size() > 1;
-    };
     Names.FunctionName = [this](unsigned I, Residual::State S) {
       return nameOf(I, S);
     };
-    Names.Temporary = [this] { return this->R.Fresh.fresh("result"); };
   }
 
   bool run(std::string &Reason, SourceLocation &ReasonLoc) {
@@ -73,8 +70,7 @@ public:
           ReasonLoc = R.Unit.Functions[I].Decl->getLocation();
           return false;
         }
-        Texts[I].push_back({Entry, unfold(R.Unit, R.Steps, R.Product, R.Tokens,
-                                          R.RangeOf, I, Entry, Names)});
+        Texts[I].push_back({Entry, unfold(R, I, Entry, Names)});
         const Unfolded &New = Texts[I].back().second;
         if (New.Problem) {
           Reason = New.Problem;
@@ -84,16 +80,11 @@ public:
         R.UsesCut |= New.UsesCut;
         UsesState |= New.UsesState;
       }
-    bool First = true;
     for (unsigned I = 0; I < N; ++I) {
       if (Texts[I].empty())
         continue;
-      if (First && UsesState)
-        R.Edits.insertLine(
-            findExternalDeclStart(R.Tokens,
-                                  R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
-            c::statements("static int $0;", Names.State));
-      First = false;
+      if (std::exchange(UsesState, false))
+        declareBefore(I, c::statements("static int $0;", Names.State));
       write(I, std::move(Texts[I]));
     }
     return true;
@@ -102,6 +93,12 @@ public:
 private:
   const FunctionDecl *firstOf(unsigned I) const {
     return R.Unit.Functions[I].Decl->getFirstDecl();
+  }
+
+  /// Inserts \p Declaration before the first declaration of function \p I.
+  void declareBefore(unsigned I, const Code &Declaration) {
+    const TokenIndex First = R.Tokens.indexOf(firstOf(I)->getBeginLoc());
+    R.Edits.insertLine(findExternalDeclStart(R.Tokens, First), Declaration);
   }
 
   /// Returns true if the unspecialized function may still be called.
@@ -135,20 +132,13 @@ private:
       return nullptr;
     if (F->hasAttr<WeakAttr>() || isAlias(*F) || F->hasAttr<NakedAttr>())
       return "a function with these attributes cannot be copied";
-    std::vector<const Stmt *> Pending = {F->getBody()};
-    while (!Pending.empty()) {
-      const Stmt *S = Pending.back();
-      Pending.pop_back();
-      if (!S)
-        continue;
-      if (const auto *D = dyn_cast<DeclStmt>(S))
-        for (const Decl *One : D->decls())
-          if (const auto *V = dyn_cast<VarDecl>(One))
-            if (V->isStaticLocal())
-              return "unfolding would duplicate a static variable";
-      Pending.insert(Pending.end(), S->child_begin(), S->child_end());
-    }
-    return nullptr;
+    const bool HasStatics = anyIn(F->getBody(), [](const Stmt *S) {
+      const auto *D = dyn_cast<DeclStmt>(S);
+      return D && llvm::any_of(D->decls(), [](const Decl *One) {
+               return isa<VarDecl>(One) && cast<VarDecl>(One)->isStaticLocal();
+             });
+    });
+    return HasStatics ? "unfolding would duplicate a static variable" : nullptr;
   }
 
   /// The copies of function \p I have new names, which would change the value
@@ -166,28 +156,20 @@ private:
       return Found;
     // Prefer the value in the AST, which differs for __PRETTY_FUNCTION__ and in
     // blocks.
-    std::vector<const Stmt *> Pending = {F->getBody()};
-    while (!Pending.empty()) {
-      const Stmt *S = Pending.back();
-      Pending.pop_back();
-      if (!S)
-        continue;
-      Pending.insert(Pending.end(), S->child_begin(), S->child_end());
+    forEachIn(F->getBody(), [&](const Stmt *S) {
       const auto *Name = dyn_cast<PredefinedExpr>(S);
       if (Name && Name->getFunctionName())
         if (auto At = Found.find(R.Tokens.indexOf(Name->getLocation()));
             At != Found.end())
           At->second = Name->getFunctionName()->getString().str();
-    }
+    });
     std::map<std::string, std::string> Variables;
     for (auto &[At, Text] : Found) {
       std::string &Variable = Variables[Text];
       if (Variable.empty()) {
         Variable = R.Fresh.fresh("func");
-        R.Edits.insertLine(
-            findExternalDeclStart(R.Tokens,
-                                  R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
-            c::statements("static const char $0[] = \"$1\";", Variable, Text));
+        declareBefore(I, c::statements("static const char $0[] = \"$1\";",
+                                       Variable, Text));
       }
       Text = Variable;
     }
@@ -248,10 +230,7 @@ private:
       std::string Prototype = Name;
       typeAsWritten(*firstOf(I))
           .getAsStringInternal(Prototype, R.Context.getPrintingPolicy());
-      R.Edits.insertLine(
-          findExternalDeclStart(R.Tokens,
-                                R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
-          c::statements("static $0;", R.Fresh.renamed(Prototype)));
+      declareBefore(I, c::statements("static $0;", R.Fresh.renamed(Prototype)));
     }
     const Code End =
         c::paste({c::tokens({Close, Close + 1}), c::paste(Copies)});

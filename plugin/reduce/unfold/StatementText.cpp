@@ -3,6 +3,7 @@
 
 #include "reduce/unfold/StatementText.h"
 #include "cfa/EvaluationOrder.h"
+#include "support/ast/Children.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace clang;
@@ -10,18 +11,11 @@ using namespace clang;
 namespace transver {
 
 bool isPure(const Stmt *S) {
-  if (!S)
-    return true;
-  if (isa<CallExpr>(S) || isa<StmtExpr>(S) || isa<AtomicExpr>(S) ||
-      isa<VAArgExpr>(S) || isa<CompoundLiteralExpr>(S))
-    return false;
-  if (const auto *B = dyn_cast<BinaryOperator>(S))
-    if (B->isAssignmentOp())
-      return false;
-  if (const auto *U = dyn_cast<UnaryOperator>(S))
-    if (U->isIncrementDecrementOp())
-      return false;
-  return llvm::all_of(S->children(), isPure);
+  return !anyIn(S, [](const Stmt *Each) {
+    return isa<CallExpr, StmtExpr, AtomicExpr, VAArgExpr, CompoundLiteralExpr>(
+               Each) ||
+           targetOf(Each);
+  });
 }
 
 void StatementText::reportProblem(const char *Reason, SourceLocation At) {
@@ -71,8 +65,8 @@ bool StatementText::operandsOf(const Edge &E, Codes &Steps) {
     if (!isPure(Operand))
       return false;
     const Code Own = tokens(Operand);
-    if (!isa<DeclRefExpr>(Operand->IgnoreParenImpCasts()) &&
-        !isa<IntegerLiteral>(Operand->IgnoreParenImpCasts()) && !Own.empty())
+    if (!isa<DeclRefExpr, IntegerLiteral>(Operand->IgnoreParenImpCasts()) &&
+        !Own.empty())
       Steps.push_back(c::quote("(void)($0)", Own));
     return true;
   };
@@ -160,24 +154,10 @@ StatementText::editsOf(const Evaluation &V) {
   return Edits;
 }
 
-ResidualCode StatementText::added(const Code &Statement, ResidualCode::Kind K) {
-  ResidualCode Out;
-  Out.K = K;
-  Out.Head = Statement;
-  return Out;
-}
-
 ResidualCode StatementText::cut() {
   Result.UsesCut = true;
-  ResidualCode Out = added(c::statement(Names.Cut), ResidualCode::Kind::Ends);
+  ResidualCode Out(c::statement(Names.Cut), ResidualCode::Kind::Ends);
   Out.IsCut = true;
-  return Out;
-}
-
-ResidualCode StatementText::label(CodeLabel L) {
-  ResidualCode Out;
-  Out.K = ResidualCode::Kind::Label;
-  Out.Target = L;
   return Out;
 }
 
@@ -187,7 +167,7 @@ Code StatementText::evaluated(TokenRange R, const Evaluation *V) {
 
 ResidualCode StatementText::text(TokenRange R, const Evaluation *V,
                                  const char *Form, const Stmt *Around) {
-  ResidualCode Out = added(c::statements(Form, evaluated(R, V)));
+  ResidualCode Out(c::statements(Form, evaluated(R, V)));
   if (!R.empty())
     Out.Line = Around ? lineOf(Around) : c::lineOf(R.Begin);
   return Out;
@@ -202,8 +182,7 @@ void StatementText::header(ResidualCode &Into, const Stmt *Whole,
 
 ResidualCode StatementText::branch(const Expr *Cond, const Stmt *Whole,
                                    const Evaluation &V) {
-  ResidualCode Out;
-  Out.K = ResidualCode::Kind::If;
+  ResidualCode Out(ResidualCode::Kind::If);
   header(Out, Whole, Cond, V, "if ($0)");
   Out.Negated = c::quote("if (!($0))", evaluated(RangeOf.of(Cond), &V));
   return Out;

@@ -31,11 +31,6 @@ public:
 
   /// Returns a statement that ends an already verified path.
   ResidualCode cut();
-  /// Returns the definition of the label \p L.
-  static ResidualCode label(CodeLabel L);
-  /// Returns a statement that is not in the original program.
-  static ResidualCode added(const Code &Statement,
-                            ResidualCode::Kind K = ResidualCode::Kind::Text);
   /// Returns the tokens of \p R, edited as the evaluation \p V requires: calls
   /// are redirected to specialized functions, and already verified paths are
   /// ended. If \p V is null, the tokens are unchanged.

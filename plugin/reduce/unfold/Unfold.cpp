@@ -43,9 +43,7 @@ const char *findUnfoldObstacle(const Stmt *S, SourceLocation &Where) {
       Pending.pop_back();
       if (!Part)
         continue;
-      if (isa<LabelStmt>(Part) || isa<GotoStmt>(Part) ||
-          isa<ReturnStmt>(Part) || isa<BreakStmt>(Part) ||
-          isa<ContinueStmt>(Part)) {
+      if (isa<LabelStmt, GotoStmt, ReturnStmt, BreakStmt, ContinueStmt>(Part)) {
         Where = Part->getBeginLoc();
         return "a jump in a statement expression cannot be unfolded";
       }
@@ -61,7 +59,7 @@ const char *findUnfoldObstacle(const Stmt *S, SourceLocation &Where) {
 
 } // namespace
 
-Unfolded Unfolder::run(State Entry, StringRef LabelStem) {
+Unfolded Unfolder::run() {
   SourceLocation At;
   if (const char *Reason = findUnfoldObstacle(F.getBody(), At))
     Text.reportProblem(Reason, At);
@@ -74,21 +72,21 @@ Unfolded Unfolder::run(State Entry, StringRef LabelStem) {
     return std::move(Result);
   Copy Root;
   CodeList All;
-  State S = Places.after(Entry, C.Locations[C.Entry].Out.front());
+  State S = after(Entry, C.Locations[C.Entry].Out.front());
   if (S == Residual::Cut) {
     All.push_back(Text.cut());
   } else {
     emitFrom(Root, {F.getBody(), ControlPoint::Kind::Before}, S, All, {});
     finish(Root, All);
   }
-  All.push_back(StatementText::label(Jumps::EndLabel));
+  All.emplace_back(ResidualCode::Kind::Label, EndLabel);
   // The compiler does not know that the function which ends an already verified
   // path never returns. Append an infinite loop to avoid a warning about a
   // missing return value.
-  if (!F.getReturnType()->isVoidType() && !mentions(All, Jumps::EndLabel) &&
+  if (!F.getReturnType()->isVoidType() && !mentions(All, EndLabel) &&
       mayFallOff(All))
-    All.push_back(StatementText::added("for (;;) ;", ResidualCode::Kind::Ends));
-  Result.Body = writeCode(All, LabelStem);
+    All.emplace_back("for (;;) ;", ResidualCode::Kind::Ends);
+  Result.Body = writeCode(All, Names.LabelStem);
   return std::move(Result);
 }
 
@@ -97,15 +95,15 @@ void Unfolder::emitFrom(Copy &In, ControlPoint P, State S, CodeList &Out,
   for (;;) {
     if (Result.Problem)
       return;
-    S = Places.normalize(P, S);
+    S = normalize(P, S);
     if (Stop.count(P) || Where.regionOf(P) != In.Region ||
         In.Written.count({P, S})) {
-      Out.push_back(Places.jump(In, P, S));
+      Out.push_back(jump(In, P, S));
       return;
     }
-    CodeLabel Here = Places.label(In, P, S);
+    CodeLabel Here = label(In, P, S);
     In.Written.insert({P, S});
-    Out.push_back(StatementText::label(Here));
+    Out.emplace_back(ResidualCode::Kind::Label, Here);
     if (!step(In, P, S, Out, Stop))
       return;
   }
@@ -115,30 +113,20 @@ bool Unfolder::step(Copy &In, ControlPoint &P, State &S, CodeList &Out,
                     const Stops &Stop) {
   switch (P.K) {
   case ControlPoint::Kind::End:
-    return Simple.fallOff(S, Out);
+    emitExitState(S, Out);
+    Out.emplace_back(ResidualCode::Kind::Goto, EndLabel);
+    return false;
   case ControlPoint::Kind::Head:
     return loop(In, P, S, Out, Stop);
-  case ControlPoint::Kind::Increment: {
-    const auto *For = cast<ForStmt>(P.S);
-    const Evaluation &V = Simple.evaluate(For->getInc(), For, false, S);
-    Out.push_back(Text.text(RangeOf.of(For->getInc()), &V, "$0;", For));
-    P = {For, ControlPoint::Kind::Head};
-    S = Simple.dispatch(V.Ends[0], P, In, Out);
-    return S != Residual::Cut;
-  }
+  case ControlPoint::Kind::Increment:
+    return forClause(In, cast<ForStmt>(P.S)->getInc(), P, S, Out);
   case ControlPoint::Kind::Condition: {
     const auto *Do = cast<DoStmt>(P.S);
-    ControlPoint Next = Where.successor(Do);
-    condition(
-        Do->getCond(), Do, S, In, Out,
-        [&](State T, CodeList &List) {
-          List.push_back(Places.jump(In, {Do, ControlPoint::Kind::Head}, T));
-        },
-        [&](State T, CodeList &List) {
-          List.push_back(Places.jump(In, Next, T));
-        },
-        {Do, ControlPoint::Kind::Head}, Next);
-    return Places.continueAt(In, Next, P, S, Stop);
+    const ControlPoint Head = {Do, ControlPoint::Kind::Head},
+                       Next = Where.successor(Do);
+    condition(Do->getCond(), Do, S, In, Out, jumpTo(In, Head), jumpTo(In, Next),
+              Head, Next);
+    return continueAt(In, Next, P, S, Stop);
   }
   case ControlPoint::Kind::Before:
     return statement(In, P, S, Out, Stop);
@@ -167,9 +155,8 @@ void Unfolder::finish(Copy &In, CodeList &Out) {
       if (Copies.back()->IsFinished)
         continue;
       Copy &Inner = *Copies.back();
-      Simple.countStatics(D);
-      ResidualCode Block;
-      Block.K = ResidualCode::Kind::Block;
+      countStatics(D);
+      ResidualCode Block(ResidualCode::Kind::Block);
       Block.Compound = Where.parent(D);
       Block.First.push_back(Text.text(RangeOf.ofStatement(D), nullptr));
       finish(Inner, Block.First);
@@ -180,11 +167,9 @@ void Unfolder::finish(Copy &In, CodeList &Out) {
   }
 }
 
-Unfolded unfold(UnitCFAs &Unit, ProgramSteps &Steps, Residual &Product,
-                const TokenBuffer &Tokens, Ranges &RangeOf, unsigned I,
-                Residual::State Entry, const UnfoldNames &Names) {
-  return Unfolder(Unit, Steps, Product, Tokens, RangeOf, I, Entry, Names)
-      .run(Entry, Names.LabelStem);
+Unfolded unfold(Reduction &R, unsigned I, Residual::State Entry,
+                const UnfoldNames &Names) {
+  return Unfolder(R, I, Entry, Names).run();
 }
 
 } // namespace transver

@@ -17,10 +17,8 @@
 #ifndef TRANSVER_REDUCE_UNFOLD_UNFOLD_H
 #define TRANSVER_REDUCE_UNFOLD_UNFOLD_H
 
-#include "reduce/unfold/Evaluation.h"
-#include "reduce/unfold/ResidualCode.h"
-#include "support/source/Ranges.h"
-#include "clang/AST/Stmt.h"
+#include "reduce/Reduce.h"
+#include "shared/code/Code.h"
 
 namespace transver {
 
@@ -36,12 +34,6 @@ struct UnfoldNames {
   /// entered, returns the name of the specialized copy, or an empty string if
   /// that version keeps the original name.
   std::function<std::string(unsigned, Residual::State)> FunctionName;
-  /// Given a function index and the automaton state in which the function is
-  /// entered, returns true if the function may return in several states and
-  /// must therefore set the state variable.
-  std::function<bool(unsigned, Residual::State)> ReturnsState;
-  /// Returns a fresh name for a temporary.
-  std::function<std::string()> Temporary;
 };
 
 struct Unfolded {
@@ -53,9 +45,8 @@ struct Unfolded {
 
 /// Generates the body of the function with index \p I, specialized for calls
 /// that enter it in the automaton state \p Entry.
-Unfolded unfold(UnitCFAs &Unit, ProgramSteps &Steps, Residual &Product,
-                const TokenBuffer &Tokens, Ranges &RangeOf, unsigned I,
-                Residual::State Entry, const UnfoldNames &Names);
+Unfolded unfold(Reduction &R, unsigned I, Residual::State Entry,
+                const UnfoldNames &Names);
 
 } // namespace transver
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/unfold/Unfolder.h"
+#include "support/ast/Children.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace clang;
@@ -21,52 +22,44 @@ static bool isLabelOf(const SwitchCase *C, const SwitchStmt *S) {
 bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
                     const Stops &Stop) {
   const Stmt *Loop = P.S;
+  if (const auto *Do = dyn_cast<DoStmt>(Loop))
+    return doLoop(In, Do, P, S, Out, Stop);
   ControlPoint Head = P, Next = Where.successor(Loop);
-  const Stmt *Body = nullptr;
-  const Expr *Cond = nullptr;
-  if (const auto *While = dyn_cast<WhileStmt>(Loop)) {
-    Body = While->getBody();
-    Cond = While->getCond();
-  } else if (const auto *For = dyn_cast<ForStmt>(Loop)) {
-    Body = For->getBody();
-    Cond = For->getCond();
-  } else {
-    return doLoop(In, cast<DoStmt>(Loop), P, S, Out, Stop);
-  }
-  State Here = S;
+  const Stmt *Body = isa<ForStmt>(Loop) ? cast<ForStmt>(Loop)->getBody()
+                                        : cast<WhileStmt>(Loop)->getBody();
+  const Expr *Cond = controllingExpression(Loop);
   ControlPoint First = {Body, ControlPoint::Kind::Before};
   Stops Own = Stop;
   Own.insert(Head);
   Own.insert(Next);
-  CodeLabel Again = Places.label(In, Head, Here);
-  const Evaluation *V = Cond ? &Simple.evaluate(Cond, Loop, true, S) : nullptr;
+  CodeLabel Again = label(In, Head, S);
+  const Evaluation *V = Cond ? &evaluate(Cond, Loop, true, S) : nullptr;
   if (V && V->Problem) {
     condition(
         Cond, Loop, S, In, Out,
         [&](State T, CodeList &List) { emitFrom(In, First, T, List, Own); },
-        [&](State T, CodeList &List) {
-          List.push_back(Places.jump(In, Next, T));
-        },
-        First, Next);
-    return Places.continueAt(In, Next, P, S, Stop);
+        jumpTo(In, Next), First, Next);
+    return continueAt(In, Next, P, S, Stop);
   }
   CodeList Iteration;
-  State Inside = V ? Simple.dispatch(V->Ends[0], First, In, Iteration) : S;
+  State Inside = V ? dispatch(V->Ends[0], First, In, Iteration) : S;
   if (Inside != Residual::Cut &&
       !(Cond &&
-        emitStableLoop(In, Loop, Cond, First, Inside, Here, Iteration, Own)))
+        emitStableLoop(In, Loop, Cond, First, Inside, S, Iteration, Own)))
     emitFrom(In, First, Inside, Iteration, Own);
-  bool Returns = mentions(Iteration, Again);
-  // Emits the code that continues after the loop when its condition is false.
-  auto Leave = [&](CodeList &List) {
+  if (mentions(Iteration, Again)) {
+    ResidualCode While("for (;;)", ResidualCode::Kind::While);
+    While.Target = Again;
+    While.First = std::move(Iteration);
+    While.Line = Text.lineOf(Loop);
     if (V)
-      Simple.leave(V->Ends[1], Next, In, List);
-  };
-  if (!Returns) {
-    if (!Cond) {
-      append(Out, std::move(Iteration));
-      return Places.continueAt(In, Next, P, S, Stop);
-    }
+      Text.header(While, Loop, Cond, *V, "while ($0)");
+    Out.push_back(std::move(While));
+    if (V)
+      leave(V->Ends[1], Next, In, Out);
+  } else if (!V) {
+    append(Out, std::move(Iteration));
+  } else {
     // No path returns to the loop head in the same automaton state, so this
     // iteration becomes an `if` statement. Nest the following iterations inside
     // it.
@@ -80,50 +73,41 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
       }
     ResidualCode If = Text.branch(Cond, Loop, *V);
     If.First = std::move(Iteration);
-    Leave(If.Second);
+    leave(V->Ends[1], Next, In, If.Second);
     Out.push_back(std::move(If));
-    return Places.continueAt(In, Next, P, S, Stop);
   }
-  ResidualCode While;
-  While.K = ResidualCode::Kind::While;
-  While.Target = Again;
-  While.First = std::move(Iteration);
-  While.Line = Text.lineOf(Loop);
-  While.Head = Cond
-                   ? c::quote("while ($0)", Text.evaluated(RangeOf.of(Cond), V))
-                   : "for (;;)";
-  Out.push_back(std::move(While));
-  Leave(Out);
-  return Places.continueAt(In, Next, P, S, Stop);
+  return continueAt(In, Next, P, S, Stop);
+}
+
+bool Unfolder::leadsTo(const Evaluation &V, ControlPoint P, State S) {
+  const Evaluation::End &End = V.Ends[0];
+  return !V.Problem && End.isReached() && !End.isDynamic() && !End.isCut() &&
+         normalize(P, End.States.begin()->second) == S;
 }
 
 bool Unfolder::emitStableLoop(Copy &In, const Stmt *Loop, const Expr *Cond,
                               ControlPoint First, State Inside, State Here,
                               CodeList &Iteration, const Stops &Own) {
   ControlPoint Head = {Loop, ControlPoint::Kind::Head};
-  Inside = Places.normalize(First, Inside);
+  Inside = normalize(First, Inside);
   if (Inside == Here || In.Written.count({First, Inside}) ||
-      In.Written.count({Head, Inside}) ||
-      Places.normalize(Head, Inside) != Inside)
+      In.Written.count({Head, Inside}) || normalize(Head, Inside) != Inside)
     return false;
   const Evaluation &V = Eval.get(Cond, Loop, true, Inside);
-  if (V.Problem || V.Ends[0].isDynamic() || !V.Ends[0].isReached() ||
-      V.Ends[0].isCut() ||
-      Places.normalize(First, V.Ends[0].States.begin()->second) != Inside)
+  if (!leadsTo(V, First, Inside))
     return false;
-  ResidualCode Do;
-  Do.K = ResidualCode::Kind::Do;
-  Do.Target = Places.label(In, Head, Inside);
+  ResidualCode Do(ResidualCode::Kind::Do);
+  Do.Target = label(In, Head, Inside);
   emitFrom(In, First, Inside, Do.First, Own);
   if (!mentions(Do.First, Do.Target)) {
     append(Iteration, std::move(Do.First));
     return true;
   }
   In.Written.insert({Head, Inside});
-  Do.First.push_back(StatementText::label(Do.Target));
+  Do.First.emplace_back(ResidualCode::Kind::Label, Do.Target);
   Text.header(Do, Loop, Cond, V, "while ($0);");
   Iteration.push_back(std::move(Do));
-  Simple.leave(V.Ends[1], Where.successor(Loop), In, Iteration);
+  leave(V.Ends[1], Where.successor(Loop), In, Iteration);
   return true;
 }
 
@@ -131,8 +115,6 @@ bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
                       CodeList &Out, const Stops &Stop) {
   ControlPoint Head = P, Next = Where.successor(Do),
                Test = {Do, ControlPoint::Kind::Condition};
-  State Here = S;
-  Places.label(In, Head, Here);
   Stops Own = Stop;
   Own.insert(Head);
   Own.insert(Test);
@@ -147,34 +129,27 @@ bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
       Requested.insert(T);
   if (Requested.size() == 1) {
     State At = *Requested.begin();
-    const Evaluation &V = Simple.evaluate(Do->getCond(), Do, true, At);
-    bool ComesBack =
-        !V.Problem && V.Ends[0].isReached() && !V.Ends[0].isDynamic() &&
-        !V.Ends[0].isCut() &&
-        Places.normalize(Head, V.Ends[0].States.begin()->second) == Here;
-    if (ComesBack) {
-      ResidualCode Loop;
-      Loop.K = ResidualCode::Kind::Do;
-      Loop.Target = Places.label(In, Test, At);
+    const Evaluation &V = evaluate(Do->getCond(), Do, true, At);
+    if (leadsTo(V, Head, S)) {
+      ResidualCode Loop(ResidualCode::Kind::Do);
+      Loop.Target = label(In, Test, At);
       In.Written.insert({Test, At});
       Loop.First = std::move(Iteration);
-      Loop.First.push_back(StatementText::label(Loop.Target));
+      Loop.First.emplace_back(ResidualCode::Kind::Label, Loop.Target);
       Text.header(Loop, Do->getCond(), Do->getCond(), V, "while ($0);");
       Out.push_back(std::move(Loop));
-      Simple.leave(V.Ends[1], Next, In, Out);
-      return Places.continueAt(In, Next, P, S, Stop);
+      leave(V.Ends[1], Next, In, Out);
+      return continueAt(In, Next, P, S, Stop);
     }
   }
   append(Out, std::move(Iteration));
-  if (Places.continueAt(In, Test, P, S, Stop))
-    return true;
-  return Places.continueAt(In, Next, P, S, Stop);
+  return continueAt(In, Test, P, S, Stop) || continueAt(In, Next, P, S, Stop);
 }
 
 bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
                                State &From, CodeList &Out, const Stops &Stop) {
   ControlPoint Next = Where.successor(S);
-  const Evaluation &V = Simple.evaluate(S->getCond(), S, false, From);
+  const Evaluation &V = evaluate(S->getCond(), S, false, From);
   if (Result.Problem)
     return false;
   const Evaluation::End &End = V.Ends[0];
@@ -186,23 +161,16 @@ bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
   }
   State At = End.States.begin()->second;
   const size_t Before = In.Requested.size();
-  ResidualCode Switch;
-  Switch.K = ResidualCode::Kind::Switch;
+  ResidualCode Switch(ResidualCode::Kind::Switch);
   Text.header(Switch, S, S->getCond(), V, "switch ($0)");
   for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
     const Edge &E = C.Edges[Id];
     if (E.Op.K != Operation::Kind::Assume || E.Op.Node != S)
       continue;
-    State T = Places.after(At, Id);
-    CodeList Then;
-    if (T == Residual::Cut)
-      Then.push_back(Text.cut());
-    else
-      Then.push_back(Places.jump(
-          In,
-          E.Op.Case ? ControlPoint{E.Op.Case, ControlPoint::Kind::Before}
-                    : Next,
-          T));
+    State T = after(At, Id);
+    const ControlPoint Target =
+        E.Op.Case ? ControlPoint{E.Op.Case, ControlPoint::Kind::Before} : Next;
+    CodeList Then = {T == Residual::Cut ? Text.cut() : jump(In, Target, T)};
     Code Label = "default";
     if (const auto *Case = dyn_cast_or_null<CaseStmt>(E.Op.Case))
       Label = Case->getRHS()
@@ -222,7 +190,7 @@ bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
         !In.Written.count({First, T}) && isLabelOf(Case, S))
       emitFrom(In, First, T, Out, Own);
   }
-  return Places.continueAt(In, Next, P, From, Stop);
+  return continueAt(In, Next, P, From, Stop);
 }
 
 } // namespace transver

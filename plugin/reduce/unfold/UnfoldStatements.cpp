@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/unfold/Unfolder.h"
-#include "llvm/ADT/STLExtras.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 
@@ -12,7 +12,7 @@ void Unfolder::condition(const Expr *E, const Stmt *Whole, State S, Copy &In,
                          CodeList &Out, const Continuation &True,
                          const Continuation &False, ControlPoint IfTrue,
                          ControlPoint IfFalse) {
-  const Evaluation *V = &Simple.evaluate(E, Whole, true, S);
+  const Evaluation *V = &evaluate(E, Whole, true, S);
   const Expr *Plain = E->IgnoreParenImpCasts();
   const auto *U = dyn_cast<UnaryOperator>(Plain);
   const auto *B = dyn_cast<BinaryOperator>(Plain);
@@ -40,8 +40,7 @@ void Unfolder::condition(const Expr *E, const Stmt *Whole, State S, Copy &In,
   ResidualCode If = Text.branch(E, Whole, *V);
   for (int End = 0; End < 2; ++End) {
     CodeList &List = End == 0 ? If.First : If.Second;
-    State T =
-        Simple.dispatch(V->Ends[End], End == 0 ? IfTrue : IfFalse, In, List);
+    State T = dispatch(V->Ends[End], End == 0 ? IfTrue : IfFalse, In, List);
     if (T != Residual::Cut)
       (End == 0 ? True : False)(T, List);
   }
@@ -56,27 +55,25 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
     return true;
   };
   if (const auto *E = dyn_cast<Expr>(St)) {
-    const Evaluation &V = Simple.evaluate(E, E, false, S);
-    Simple.expression(E, V, Out);
+    const Evaluation &V = evaluate(E, E, false, S);
+    expression(E, V, Out);
     P = Where.successor(St);
-    S = Simple.dispatch(V.Ends[0], P, In, Out);
+    S = dispatch(V.Ends[0], P, In, Out);
     return S != Residual::Cut;
   }
   switch (St->getStmtClass()) {
   case Stmt::NullStmtClass:
     return Continue(Where.successor(St));
   case Stmt::LabelStmtClass:
-    S = Places.after(S, C.Locations[C.Places.at(P)].Out.front());
+    S = after(S, C.Locations[C.Places.at(P)].Out.front());
     if (S == Residual::Cut) {
       Out.push_back(Text.cut());
       return false;
     }
-    return Continue(
-        {cast<LabelStmt>(St)->getSubStmt(), ControlPoint::Kind::Before});
+    [[fallthrough]];
   case Stmt::CaseStmtClass:
   case Stmt::DefaultStmtClass:
-    return Continue(
-        {cast<SwitchCase>(St)->getSubStmt(), ControlPoint::Kind::Before});
+    return Continue({labeledStmt(St), ControlPoint::Kind::Before});
   case Stmt::AttributedStmtClass:
     return Continue(
         {cast<AttributedStmt>(St)->getSubStmt(), ControlPoint::Kind::Before});
@@ -96,7 +93,7 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   case Stmt::DeclStmtClass:
     return declaration(In, cast<DeclStmt>(St), P, S, Out, Stop);
   case Stmt::ReturnStmtClass:
-    Simple.returnStatement(cast<ReturnStmt>(St), S, Out);
+    returnStatement(cast<ReturnStmt>(St), S, Out);
     return false;
   case Stmt::IfStmtClass:
     return ifStatement(In, cast<IfStmt>(St), P, S, Out, Stop);
@@ -107,26 +104,21 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
     const auto *For = cast<ForStmt>(St);
     if (const auto *D = dyn_cast_or_null<DeclStmt>(For->getInit()))
       return declaration(In, D, P, S, Out, Stop);
-    if (const auto *E = dyn_cast_or_null<Expr>(For->getInit())) {
-      const Evaluation &V = Simple.evaluate(E, For, false, S);
-      Out.push_back(Text.text(RangeOf.of(E), &V, "$0;", For));
-      P = {For, ControlPoint::Kind::Head};
-      S = Simple.dispatch(V.Ends[0], P, In, Out);
-      return S != Residual::Cut;
-    }
+    if (const auto *E = dyn_cast_or_null<Expr>(For->getInit()))
+      return forClause(In, E, P, S, Out);
     return Continue({For, ControlPoint::Kind::Head});
   }
   case Stmt::SwitchStmtClass:
     return switchStatement(In, cast<SwitchStmt>(St), P, S, Out, Stop);
   case Stmt::GCCAsmStmtClass: {
-    const Evaluation &V = Simple.evaluate(nullptr, St, false, S);
+    const Evaluation &V = evaluate(nullptr, St, false, S);
     if (!V.Cuts.empty()) {
       Out.push_back(Text.cut());
       return false;
     }
     Out.push_back(Text.text(RangeOf.ofStatement(St), &V));
     P = Where.successor(St);
-    S = Simple.dispatch(V.Ends[0], P, In, Out);
+    S = dispatch(V.Ends[0], P, In, Out);
     return S != Residual::Cut;
   }
   default:
@@ -136,29 +128,39 @@ bool Unfolder::statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
   }
 }
 
+bool Unfolder::forClause(Copy &In, const Expr *E, ControlPoint &P, State &S,
+                         CodeList &Out) {
+  const Evaluation &V = evaluate(E, P.S, false, S);
+  Out.push_back(Text.text(RangeOf.of(E), &V, "$0;", P.S));
+  P.K = ControlPoint::Kind::Head;
+  S = dispatch(V.Ends[0], P, In, Out);
+  return S != Residual::Cut;
+}
+
 bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
                            State &S, CodeList &Out, const Stops &Stop) {
-  const Evaluation &V = Simple.evaluate(nullptr, D, false, S);
+  const Evaluation &V = evaluate(nullptr, D, false, S);
   const Stmt *Parent = Where.parent(D);
   if (!isa<CompoundStmt>(Parent) && !isa<ForStmt>(Parent))
     Text.reportProblem("a declaration with a label cannot be unfolded",
                        D->getBeginLoc());
   if (Result.Problem)
     return false;
-  Simple.countStatics(D);
+  countStatics(D);
   Copy Inner;
   Inner.Region = D;
   Inner.Outer = &In;
-  ResidualCode Block;
-  Block.K = ResidualCode::Kind::Block;
+  ResidualCode Block(ResidualCode::Kind::Block);
   Block.Compound = Parent;
   ControlPoint Next = Where.successor(D);
   // If the path is cut off at one declarator of the statement, keep that
   // declarator and drop those after it.
   TokenRange R = RangeOf.ofStatement(D);
+  bool CutsDeclared = false;
   for (const Edge *Cut : V.Cuts) {
     if (Cut->Op.K != Operation::Kind::Declare)
       continue;
+    CutsDeclared = true;
     TokenRange Own = Tokens.rangeOf(Cut->Op.Var->getSourceRange());
     if (!D->isSingleDecl() && !Own.empty() && Own.End <= R.End)
       R.End = Own.End;
@@ -166,22 +168,19 @@ bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
   bool Shortened = R.End != RangeOf.ofStatement(D).End;
   Block.First.push_back(Text.text(R, &V, Shortened ? "$0;" : "$0",
                                   isa<ForStmt>(Parent) ? Parent : nullptr));
-  bool CutsDeclared = llvm::any_of(V.Cuts, [](const Edge *E) {
-    return E->Op.K == Operation::Kind::Declare;
-  });
   if (CutsDeclared) {
     Block.First.push_back(Text.cut());
     Out.push_back(std::move(Block));
     return false;
   }
-  State T = Simple.dispatch(V.Ends[0], Next, Inner, Block.First);
+  State T = dispatch(V.Ends[0], Next, Inner, Block.First);
   if (T != Residual::Cut)
     emitFrom(Inner, Next, T, Block.First, Stop);
   finish(Inner, Block.First);
   Out.push_back(std::move(Block));
   // Continue after the block that contains the declaration, if a jump leads
   // there.
-  return Places.continueAt(In, Where.successor(Parent), P, S, Stop);
+  return continueAt(In, Where.successor(Parent), P, S, Stop);
 }
 
 bool Unfolder::ifStatement(Copy &In, const IfStmt *S, ControlPoint &P,
@@ -193,17 +192,14 @@ bool Unfolder::ifStatement(Copy &In, const IfStmt *S, ControlPoint &P,
                    : Next;
   Stops Own = Stop;
   Own.insert(Next);
-  condition(
-      S->getCond(), S, From, In, Out,
-      [&](State T, CodeList &List) { emitFrom(In, Then, T, List, Own); },
-      [&](State T, CodeList &List) {
-        if (S->getElse())
-          emitFrom(In, Else, T, List, Own);
-        else
-          List.push_back(Places.jump(In, Next, T));
-      },
-      Then, Else);
-  return Places.continueAt(In, Next, P, From, Stop);
+  const auto Emit = [&](ControlPoint Branch) -> Continuation {
+    return [&, Branch](State T, CodeList &List) {
+      emitFrom(In, Branch, T, List, Own);
+    };
+  };
+  condition(S->getCond(), S, From, In, Out, Emit(Then),
+            S->getElse() ? Emit(Else) : jumpTo(In, Next), Then, Else);
+  return continueAt(In, Next, P, From, Stop);
 }
 
 } // namespace transver

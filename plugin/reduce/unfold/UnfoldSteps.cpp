@@ -19,7 +19,7 @@ static bool isEmptyStatement(const Stmt *S) {
          llvm::all_of(S->children(), isEmptyStatement);
 }
 
-Residual::State Jumps::normalize(ControlPoint P, State S) {
+Residual::State Unfolder::normalize(ControlPoint P, State S) {
   // An empty statement shares its location with the code that follows it in the
   // source, which need not be its successor, as in `if (c) {} else f();`.
   if (P.S && isEmptyStatement(P.S))
@@ -28,7 +28,7 @@ Residual::State Jumps::normalize(ControlPoint P, State S) {
   return Found == C.Places.end() ? S : Product.at(I, Entry, Found->second, S);
 }
 
-CodeLabel Jumps::label(Copy &In, ControlPoint P, State S) {
+CodeLabel Unfolder::label(Copy &In, ControlPoint P, State S) {
   auto [Known, New] = In.Labels.try_emplace({P, S}, NextLabel);
   if (New) {
     ++NextLabel;
@@ -38,7 +38,7 @@ CodeLabel Jumps::label(Copy &In, ControlPoint P, State S) {
   return Known->second;
 }
 
-CodeLabel Jumps::target(Copy &In, ControlPoint P, State S) {
+ResidualCode Unfolder::jump(Copy &In, ControlPoint P, State S) {
   S = normalize(P, S);
   const DeclStmt *Region = Where.regionOf(P);
   // Walk outward from the current scope copy to the innermost one whose scope
@@ -69,18 +69,16 @@ CodeLabel Jumps::target(Copy &In, ControlPoint P, State S) {
     }
     At = Inner.back().get();
   }
-  return label(*At, P, S);
+  return ResidualCode(ResidualCode::Kind::Goto, label(*At, P, S));
 }
 
-ResidualCode Jumps::jump(Copy &In, ControlPoint P, State S) {
-  ResidualCode G;
-  G.K = ResidualCode::Kind::Goto;
-  G.Target = target(In, P, S);
-  return G;
+Unfolder::Continuation Unfolder::jumpTo(Copy &In, ControlPoint P) {
+  return
+      [this, &In, P](State S, CodeList &Out) { Out.push_back(jump(In, P, S)); };
 }
 
-bool Jumps::continueAt(Copy &In, ControlPoint Next, ControlPoint &P, State &S,
-                       const Stops &Stop) {
+bool Unfolder::continueAt(Copy &In, ControlPoint Next, ControlPoint &P,
+                          State &S, const Stops &Stop) {
   if (Stop.count(Next) || Where.regionOf(Next) != In.Region)
     return false;
   const std::optional<State> Requested = In.takeRequested(Next);
@@ -101,8 +99,8 @@ std::optional<Residual::State> RegionCopy::takeRequested(ControlPoint P) {
   return std::nullopt;
 }
 
-Residual::State SimpleSteps::dispatch(const Evaluation::End &End,
-                                      ControlPoint P, Copy &In, CodeList &Out) {
+Residual::State Unfolder::dispatch(const Evaluation::End &End, ControlPoint P,
+                                   Copy &In, CodeList &Out) {
   if (!End.isReached())
     return Residual::Cut;
   if (!End.isDynamic()) {
@@ -121,20 +119,17 @@ Residual::State SimpleSteps::dispatch(const Evaluation::End &End,
   // lead to, so that each state needs only one test.
   std::map<State, std::vector<State>> ByState;
   for (const auto &[Variable, S] : End.States)
-    ByState[S == Residual::Cut ? S : Places.normalize(P, S)].push_back(
-        Variable);
+    ByState[S == Residual::Cut ? S : normalize(P, S)].push_back(Variable);
   Result.UsesState |= ByState.size() > 1;
   for (auto At = ByState.begin(); std::next(At) != ByState.end(); ++At) {
-    ResidualCode If;
-    If.K = ResidualCode::Kind::If;
+    ResidualCode If(ResidualCode::Kind::If);
     Codes Tests;
     for (State V : At->second)
       Tests.push_back(c::quote("$0 == $1", Names.State, V));
     If.Head = c::quote("if ($0)", c::list(Tests, " || "));
     If.Negated = c::quote("if (!($0))", c::list(Tests, " || "));
-    If.First.push_back(At->first == Residual::Cut
-                           ? Text.cut()
-                           : Places.jump(In, P, At->first));
+    If.First.push_back(At->first == Residual::Cut ? Text.cut()
+                                                  : jump(In, P, At->first));
     Out.push_back(std::move(If));
   }
   State Last = ByState.rbegin()->first;
@@ -143,32 +138,22 @@ Residual::State SimpleSteps::dispatch(const Evaluation::End &End,
   return Last;
 }
 
-void SimpleSteps::leave(const Evaluation::End &End, ControlPoint P, Copy &In,
-                        CodeList &Out) {
+void Unfolder::leave(const Evaluation::End &End, ControlPoint P, Copy &In,
+                     CodeList &Out) {
   State S = dispatch(End, P, In, Out);
   if (S != Residual::Cut)
-    Out.push_back(Places.jump(In, P, S));
+    Out.push_back(jump(In, P, S));
 }
 
-bool SimpleSteps::fallOff(State S, CodeList &Out) {
-  emitExitState(S, Out);
-  ResidualCode G;
-  G.K = ResidualCode::Kind::Goto;
-  G.Target = Jumps::EndLabel;
-  Out.push_back(G);
-  return false;
-}
-
-void SimpleSteps::emitExitState(State S, CodeList &Out) {
-  if (!ReturnsState)
+void Unfolder::emitExitState(State S, CodeList &Out) {
+  if (!returnsState())
     return;
   Result.UsesState = true;
-  Out.push_back(StatementText::added(
-      c::statements("$0 = $1;", Names.State, Places.atExit(S))));
+  Out.emplace_back(c::statements("$0 = $1;", Names.State, atExit(S)));
 }
 
-const Evaluation &SimpleSteps::evaluate(const Expr *E, const Stmt *Whole,
-                                        bool IsCondition, State S) {
+const Evaluation &Unfolder::evaluate(const Expr *E, const Stmt *Whole,
+                                     bool IsCondition, State S) {
   const Evaluation &V = Eval.get(E, Whole, IsCondition, S);
   if (!V.Problem || IsCondition)
     return V;
@@ -178,7 +163,7 @@ const Evaluation &SimpleSteps::evaluate(const Expr *E, const Stmt *Whole,
   return Marked;
 }
 
-void SimpleSteps::countStatics(const DeclStmt *D) {
+void Unfolder::countStatics(const DeclStmt *D) {
   for (const Decl *One : D->decls())
     if (const auto *Variable = dyn_cast<VarDecl>(One))
       if (Variable->isStaticLocal() && ++StaticCopies[Variable] > 1)
@@ -186,8 +171,7 @@ void SimpleSteps::countStatics(const DeclStmt *D) {
                            Variable->getLocation());
 }
 
-void SimpleSteps::expression(const Expr *E, const Evaluation &V,
-                             CodeList &Out) {
+void Unfolder::expression(const Expr *E, const Evaluation &V, CodeList &Out) {
   const auto *Root = E->IgnoreParenImpCasts();
   for (const Edge *Cut : V.Cuts) {
     if (Cut->Op.Node != Root)
@@ -196,7 +180,7 @@ void SimpleSteps::expression(const Expr *E, const Evaluation &V,
     const auto *B = dyn_cast<BinaryOperator>(Root);
     if (Text.operandsOf(*Cut, Operands)) {
       if (!Operands.empty()) {
-        Out.push_back(StatementText::added(c::statement(c::list(Operands))));
+        Out.emplace_back(c::statement(c::list(Operands)));
         Out.back().Line = Text.lineOf(E);
       }
       Out.push_back(Text.cut());
@@ -214,7 +198,7 @@ void SimpleSteps::expression(const Expr *E, const Evaluation &V,
   Out.push_back(Text.text(RangeOf.ofStatement(E), &V));
 }
 
-void SimpleSteps::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
+void Unfolder::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
   const Evaluation &V = evaluate(nullptr, R, false, S);
   if (Result.Problem)
     return;
@@ -232,17 +216,16 @@ void SimpleSteps::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
   // expression has already left the right value in it.
   bool IsSame = End.isDynamic();
   for (const auto &[Variable, To] : End.States)
-    IsSame &= Variable == Places.atExit(To);
-  if (!ReturnsState || IsSame || !End.isReached()) {
-    ResidualCode T = Text.text(Whole, &V);
-    T.K = ResidualCode::Kind::Ends;
-    Out.push_back(std::move(T));
+    IsSame &= Variable == atExit(To);
+  if (!returnsState() || IsSame || !End.isReached()) {
+    Out.push_back(Text.text(Whole, &V));
+    Out.back().K = ResidualCode::Kind::Ends;
     return;
   }
   bool Calls = Value && !isPure(Value);
   std::string Temporary;
   if (Calls && !F.getReturnType()->isVoidType()) {
-    Temporary = Names.Temporary();
+    Temporary = Fresh.fresh("result");
     QualType Type = F.getReturnType().getUnqualifiedType();
     std::string Declared = Temporary;
     Type.getAsStringInternal(Declared, F.getASTContext().getPrintingPolicy());
@@ -259,12 +242,12 @@ void SimpleSteps::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
     Codes Cases;
     for (const auto &[Variable, To] : End.States)
       Cases.push_back(c::statements("if ($0 == $1) $0 = $2; ", Names.State,
-                                    Variable, Places.atExit(To)));
-    Out.push_back(StatementText::added(c::list(Cases, "else ")));
+                                    Variable, atExit(To)));
+    Out.emplace_back(c::list(Cases, "else "));
   }
   Out.push_back(
       !Calls ? Text.text(Whole, &V)
-             : StatementText::added(c::quote(
+             : ResidualCode(c::quote(
                    Temporary.empty() ? "return;" : "return $0; }", Temporary)));
   Out.back().K = ResidualCode::Kind::Ends;
 }

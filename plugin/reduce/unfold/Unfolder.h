@@ -3,9 +3,8 @@
 //
 // Unfolder traverses pairs of a control point and a state, and emits the
 // statements that it encounters. Each pair is emitted once per copy of its
-// region; later arrivals jump to it (Jumps). Jump targets that the traversal
-// has not reached are emitted at the end of their copy. Statements without
-// substatements are handled by SimpleSteps.
+// region; later arrivals jump to it. Jump targets that the traversal has not
+// reached are emitted at the end of their copy.
 //
 //===----------------------------------------------------------------------===//
 
@@ -50,17 +49,25 @@ struct RegionCopy {
   std::optional<State> takeRequested(ControlPoint P);
 };
 
-/// Allocates labels and creates jumps within one specialized copy of a
-/// function.
-class Jumps {
+class Unfolder {
 public:
   using State = Residual::State;
+
+  Unfolder(Reduction &R, unsigned I, State Entry, const UnfoldNames &Names)
+      : Product(R.Product), Tokens(R.Tokens), RangeOf(R.RangeOf),
+        Fresh(R.Fresh), Names(Names), I(I), Entry(Entry), C(R.Unit.get(I)),
+        F(*C.Function), Where(F), Eval(R.Unit, R.Steps, Product, I),
+        Text(Tokens, RangeOf, Names, Result) {}
+
+  Unfolded run();
+
+private:
   using Copy = RegionCopy;
   using Stops = std::set<ControlPoint>;
+  using Continuation = std::function<void(State, CodeList &)>;
   static constexpr CodeLabel EndLabel = 0;
 
-  Jumps(Residual &Product, unsigned I, State Entry, const CFA &C, Layout &Where)
-      : Product(Product), I(I), Entry(Entry), C(C), Where(Where) {}
+  // UnfoldSteps.cpp: labels, jumps and statements without substatements.
 
   /// Returns the automaton state \p S as merged or simplified at the control
   /// point \p P (see Residual::at).
@@ -70,7 +77,10 @@ public:
   State after(State S, EdgeId E) { return Product.after(S, I, E); }
 
   CodeLabel label(Copy &In, ControlPoint P, State S);
+  /// Returns a jump from the scope copy \p In to the control point \p P in the
+  /// automaton state \p S.
   ResidualCode jump(Copy &In, ControlPoint P, State S);
+  Continuation jumpTo(Copy &In, ControlPoint P);
 
   /// Looks for an automaton state in which a jump targets \p Next but for which
   /// no code has been emitted yet. If there is one, sets \p P to \p Next and
@@ -78,34 +88,6 @@ public:
   /// \p Stop or outside the scope \p In.
   bool continueAt(Copy &In, ControlPoint Next, ControlPoint &P, State &S,
                   const Stops &Stop);
-
-private:
-  /// Returns the label for a jump from the scope copy \p In to the control
-  /// point \p P in the automaton state \p S.
-  CodeLabel target(Copy &In, ControlPoint P, State S);
-
-  Residual &Product;
-  const unsigned I;
-  const State Entry;
-  const CFA &C;
-  Layout &Where;
-  CodeLabel NextLabel = 1;
-};
-
-/// Emits statements without substatements, such as expression statements and
-/// returns, and the code that transfers control to what follows them.
-class SimpleSteps {
-public:
-  using State = Residual::State;
-  using Copy = RegionCopy;
-
-  /// If \p ReturnsState is set, \p F stores its exit state in the state
-  /// variable.
-  SimpleSteps(const clang::FunctionDecl &F, Evaluator &Eval, Jumps &Places,
-              Ranges &RangeOf, StatementText &Text, const UnfoldNames &Names,
-              Unfolded &Result, bool ReturnsState)
-      : F(F), Eval(Eval), Places(Places), RangeOf(RangeOf), Text(Text),
-        Names(Names), Result(Result), ReturnsState(ReturnsState) {}
 
   const Evaluation &evaluate(const clang::Expr *E, const clang::Stmt *Whole,
                              bool IsCondition, State S);
@@ -127,45 +109,17 @@ public:
   void expression(const clang::Expr *E, const Evaluation &V, CodeList &Out);
 
   void returnStatement(const clang::ReturnStmt *R, State S, CodeList &Out);
-  bool fallOff(State S, CodeList &Out);
+
+  /// Returns true if the function may return in several states, and must
+  /// therefore set the state variable.
+  bool returnsState() const { return Product.exits(I, Entry).size() > 1; }
+  /// Stores the exit state in the state variable if the caller needs it.
+  void emitExitState(State S, CodeList &Out);
 
   /// Reports a problem if a static variable in \p D is emitted more than once.
   void countStatics(const clang::DeclStmt *D);
 
-private:
-  /// Stores the exit state in the state variable if the caller needs it.
-  void emitExitState(State S, CodeList &Out);
-
-  const clang::FunctionDecl &F;
-  Evaluator &Eval;
-  Jumps &Places;
-  Ranges &RangeOf;
-  StatementText &Text;
-  const UnfoldNames &Names;
-  Unfolded &Result;
-  const bool ReturnsState;
-  llvm::DenseMap<const clang::VarDecl *, unsigned> StaticCopies;
-};
-
-class Unfolder {
-public:
-  using State = Residual::State;
-
-  Unfolder(UnitCFAs &Unit, ProgramSteps &Steps, Residual &Product,
-           const TokenBuffer &Tokens, Ranges &RangeOf, unsigned I, State Entry,
-           const UnfoldNames &Names)
-      : Tokens(Tokens), RangeOf(RangeOf), C(Unit.get(I)), F(*C.Function),
-        Where(F), Eval(Unit, Steps, Product, I),
-        Text(Tokens, RangeOf, Names, Result),
-        Places(Product, I, Entry, C, Where),
-        Simple(F, Eval, Places, RangeOf, Text, Names, Result,
-               Names.ReturnsState(I, Entry)) {}
-
-  Unfolded run(State Entry, llvm::StringRef LabelStem);
-
-private:
-  using Copy = RegionCopy;
-  using Stops = Jumps::Stops;
+  // Unfold.cpp, UnfoldStatements.cpp and UnfoldLoops.cpp: the traversal.
 
   /// Emits the code that starts at the control point \p P in the automaton
   /// state \p S, until control reaches a point in \p Stop, leaves the scope
@@ -178,8 +132,6 @@ private:
   bool step(Copy &In, ControlPoint &P, State &S, CodeList &Out,
             const Stops &Stop);
 
-  using Continuation = std::function<void(State, CodeList &)>;
-
   /// Emits a branch on the condition \p E. If an outcome of \p E may lead to
   /// several automaton states, emits a separate branch for each operand of `&&`
   /// and `||`.
@@ -191,6 +143,10 @@ private:
   bool statement(Copy &In, ControlPoint &P, State &S, CodeList &Out,
                  const Stops &Stop);
 
+  /// Emits \p E, the first or third clause of the `for` statement at \p P.
+  bool forClause(Copy &In, const clang::Expr *E, ControlPoint &P, State &S,
+                 CodeList &Out);
+
   bool declaration(Copy &In, const clang::DeclStmt *D, ControlPoint &P,
                    State &S, CodeList &Out, const Stops &Stop);
 
@@ -201,6 +157,9 @@ private:
   /// to the head in the same state, and otherwise as one unrolled iteration.
   bool loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
             const Stops &Stop);
+
+  /// Returns true if the outcome true of \p V always reaches \p P in the state \p S.
+  bool leadsTo(const Evaluation &V, ControlPoint P, State S);
 
   /// Handles a loop whose first iteration changes the automaton state from
   /// \p Here to \p Inside. If all further iterations stay in \p Inside, appends
@@ -220,16 +179,21 @@ private:
   /// code has been emitted yet.
   void finish(Copy &In, CodeList &Out);
 
+  Residual &Product;
   const TokenBuffer &Tokens;
   Ranges &RangeOf;
+  transver::Names &Fresh;
+  const UnfoldNames &Names;
+  const unsigned I;
+  const State Entry;
   const CFA &C;
   const clang::FunctionDecl &F;
   Layout Where;
   Evaluator Eval;
   Unfolded Result;
   StatementText Text;
-  Jumps Places;
-  SimpleSteps Simple;
+  CodeLabel NextLabel = EndLabel + 1;
+  llvm::DenseMap<const clang::VarDecl *, unsigned> StaticCopies;
   unsigned Nesting = 0, Fragments = 0;
 };
 
