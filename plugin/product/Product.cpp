@@ -17,6 +17,22 @@ using namespace clang;
 
 namespace transver {
 
+Site Site::upkeep(const Edge &E, bool Before,
+                  std::function<Code(const OperandText &)> Upkeep) {
+  Site S;
+  S.E = &E;
+  S.Before = Before;
+  S.Upkeep = std::move(Upkeep);
+  return S;
+}
+
+bool Site::anyAlternative(
+    llvm::function_ref<bool(const Alternative &)> Is) const {
+  return llvm::any_of(Reactions, [&](const Reaction &R) {
+    return llvm::any_of(R.Alternatives, Is);
+  });
+}
+
 UnitCFAs::UnitCFAs(ASTContext &Context) : Context(Context) {
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D))

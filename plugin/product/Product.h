@@ -131,6 +131,19 @@ struct Site {
   bool NeedsValue = false;
   /// True if the update in Upkeep may also run before the operands are evaluated.
   bool MayPrecedeOperands = false;
+
+  /// Returns a site that runs \p Upkeep before or after \p E.
+  static Site upkeep(const Edge &E, bool Before,
+                     std::function<Code(const OperandText &)> Upkeep);
+  static Site upkeep(const Edge &E, bool Before, const Code &Update) {
+    return upkeep(E, Before, [Update](const OperandText &) { return Update; });
+  }
+
+  /// These test the alternatives of all reactions.
+  bool anyAlternative(llvm::function_ref<bool(const Alternative &)> Is) const;
+  bool allAlternatives(llvm::function_ref<bool(const Alternative &)> Is) const {
+    return !anyAlternative([&](const Alternative &Alt) { return !Is(Alt); });
+  }
 };
 
 /// The function definitions of a translation unit, their CFAs, and cached facts

@@ -11,6 +11,7 @@
 #include "automaton/Monitors.h"
 #include "output/Report.h"
 #include "product/Access.h"
+#include "product/Nodes.h"
 #include "product/Product.h"
 #include "support/Compat.h"
 #include "support/Library.h"
@@ -95,21 +96,6 @@ std::vector<Site> sitesAtEnd(const CFA &C,
       Sites.push_back(std::move(S));
   }
   return Sites;
-}
-
-/// Adds instrumentation to \p Sites that decrements \p Depth before each return
-/// of `main`. \p Depth is the ghost variable that counts the active calls of
-/// `main`.
-void countReturns(const CFA &C, const Code &Depth, std::vector<Site> &Sites) {
-  for (const Edge &E : C.Edges) {
-    if (E.Op.K != Operation::Kind::FunctionReturn)
-      continue;
-    Site S;
-    S.E = &E;
-    S.Before = true;
-    S.Upkeep = [Depth](const auto &) { return c::quote("$0--", Depth); };
-    Sites.push_back(std::move(S));
-  }
 }
 
 /// Replaces each automaton in \p Woven whose property is already proved by
@@ -229,7 +215,9 @@ public:
              bool KeepsError)
       : Unit(Unit), CFAs(CFAs), Ghost(Ghost), KeepsError(KeepsError) {
     for (const Automaton *A : Unit.Automata)
-      Of.push_back({declaresCaveats(*A),
+      Of.push_back({A->anyTransition([](const Transition &T) {
+                      return hasAction(T, Action::Kind::Caveat);
+                    }),
                     Unit.BlockSets && Unit.BlockSets->canDropUpdates(*A)});
     if (Opts.UsesValueAnalysis && CFAs.isWholeProgram() &&
         llvm::any_of(Unit.Automata, onlyChecksRaces))
@@ -272,7 +260,9 @@ private:
 };
 
 bool UnitWeaver::tryDischarge(Site &S, const FunctionDecl &F) {
-  if (isGoal(S)) {
+  if (S.anyAlternative([](const Alternative &Alt) {
+        return Alt.T->To == Transition::Target::Goal;
+      })) {
     S.Goal = ++Unit.AllGoals.Count;
     Report.addGoal(S.Automaton, Unit.describe(S, F, ""));
   }
@@ -387,13 +377,18 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
       Report.setChecksAtExit(S.Automaton);
     EndIsWoven = true;
   }
-  if (IsMain) {
-    if (needsMainDepth(Sites) ||
-        (!AtEnd.empty() && CFAs.CallsMain && !Opts.IsPart)) {
-      Unit.End.CountsMain = true;
-      Unit.Shared.line(c::statements("static int $0 = 0;", Unit.End.MainDepth));
-      countReturns(C, Unit.End.MainDepth, Sites);
-    }
+  // Count the active calls of `main` if something applies only to the outermost.
+  const auto IsForOutermost = [](const Site &S) {
+    return S.anyAlternative(std::mem_fn(&Alternative::OutermostOnly));
+  };
+  if (IsMain && (llvm::any_of(Sites, IsForOutermost) ||
+                 (!AtEnd.empty() && CFAs.CallsMain && !Opts.IsPart))) {
+    Unit.End.CountsMain = true;
+    Unit.Shared.line(c::statements("static int $0 = 0;", Unit.End.MainDepth));
+    for (const Edge &E : C.Edges)
+      if (E.Op.K == Operation::Kind::FunctionReturn)
+        Sites.push_back(Site::upkeep(E, /*Before=*/true,
+                                     c::quote("$0--", Unit.End.MainDepth)));
   }
   if (Sites.empty() && AtEnd.empty())
     return;

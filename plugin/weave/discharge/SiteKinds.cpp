@@ -63,54 +63,51 @@ bool isOwnErrorCall(const Site &S, StringRef Name) {
   const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
   return !S.Dynamic && S.Before &&
          (!Callee || nameInUnit(*Callee) == Callee->getName()) &&
-         llvm::all_of(S.Reactions, [&](const Reaction &R) {
-           return llvm::all_of(R.Alternatives, [&](const Alternative &Alt) {
-             return forbids(*Alt.T, Name) && !Alt.OutermostOnly;
-           });
+         S.allAlternatives([&](const Alternative &Alt) {
+           return forbids(*Alt.T, Name) && !Alt.OutermostOnly;
          });
+}
+
+/// Returns true if every action of \p T declares a caveat or satisfies \p Is.
+static bool onlyHas(const Transition &T,
+                    llvm::function_ref<bool(const Action &)> Is) {
+  return llvm::all_of(T.Actions, [&](const Action &Act) {
+    return Act.K == Action::Kind::Caveat || Is(Act);
+  });
 }
 
 bool needsNoCode(const Site &S, const Automaton &A, const Ghosts &G,
                  bool Forgets) {
-  if (S.Upkeep || !G.State.empty() || A.isPerLoopOrFunction())
-    return false;
-  return llvm::all_of(S.Reactions, [&](const Reaction &R) {
-    return llvm::all_of(R.Alternatives, [&](const Alternative &Alt) {
-      return llvm::all_of(Alt.T->Actions,
-                          [&](const Action &Act) {
-                            return Act.K == Action::Kind::Caveat ||
-                                   (Forgets && Act.K == Action::Kind::Do);
-                          }) &&
-             Alt.T->To == Transition::Target::State && !leadsToError(*Alt.T, A);
-    });
-  });
+  const auto IsDropped = [&](const Action &Act) {
+    return Forgets && Act.K == Action::Kind::Do;
+  };
+  return !S.Upkeep && G.State.empty() && !A.isPerLoopOrFunction() &&
+         S.allAlternatives([&](const Alternative &Alt) {
+           return onlyHas(*Alt.T, IsDropped) &&
+                  Alt.T->To == Transition::Target::State &&
+                  !leadsToError(*Alt.T, A);
+         });
 }
 
 bool onlyUpdatesBlockSets(const Site &S, const Automaton &A) {
+  const auto Updates = [](const Action &Act) {
+    return Act.K == Action::Kind::Do && !StringRef(Act.Text).contains("rror");
+  };
   return !S.Upkeep && !S.AtProgramEnd && !S.Inst && !A.BlockSets.empty() &&
-         A.States.size() == 1 &&
-         llvm::all_of(S.Reactions, [](const Reaction &R) {
-           return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
-             return Alt.T->To == Transition::Target::State &&
-                    llvm::all_of(Alt.T->Actions, [](const Action &Act) {
-                      return Act.K == Action::Kind::Caveat ||
-                             (Act.K == Action::Kind::Do &&
-                              !StringRef(Act.Text).contains("rror"));
-                    });
-           });
+         A.States.size() == 1 && S.allAlternatives([&](const Alternative &Alt) {
+           return Alt.T->To == Transition::Target::State &&
+                  onlyHas(*Alt.T, Updates);
          });
 }
 
 bool onlyChecks(const Site &S) {
+  const auto Asserts = [](const Action &Act) {
+    return Act.K == Action::Kind::Assert;
+  };
   return !S.Upkeep && !S.AtProgramEnd && !S.Inst &&
-         llvm::all_of(S.Reactions, [](const Reaction &R) {
-           return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
-             return Alt.T->To != Transition::Target::Stop &&
-                    llvm::all_of(Alt.T->Actions, [](const Action &Act) {
-                      return Act.K == Action::Kind::Caveat ||
-                             Act.K == Action::Kind::Assert;
-                    });
-           });
+         S.allAlternatives([&](const Alternative &Alt) {
+           return Alt.T->To != Transition::Target::Stop &&
+                  onlyHas(*Alt.T, Asserts);
          });
 }
 
@@ -122,33 +119,11 @@ bool isConfigureProbe(const Site &S) {
          !isUserSpecified(F->getName());
 }
 
-bool isGoal(const Site &S) {
-  return llvm::any_of(S.Reactions, [](const Reaction &R) {
-    return llvm::any_of(R.Alternatives, [](const Alternative &Alt) {
-      return Alt.T->To == Transition::Target::Goal;
-    });
-  });
-}
-
-bool needsMainDepth(llvm::ArrayRef<Site> Sites) {
-  return llvm::any_of(Sites, [](const Site &S) {
-    return llvm::any_of(S.Reactions, [](const Reaction &R) {
-      return llvm::any_of(R.Alternatives, [](const Alternative &Alt) {
-        return Alt.OutermostOnly;
-      });
-    });
-  });
-}
-
 static const Action *findCaveatAction(const Transition &T) {
   const auto Found = llvm::find_if(T.Actions, [](const Action &Act) {
     return Act.K == Action::Kind::Caveat;
   });
   return Found == T.Actions.end() ? nullptr : &*Found;
-}
-
-bool declaresCaveats(const Automaton &A) {
-  return A.anyTransition(findCaveatAction);
 }
 
 void reportDeclaredCaveats(const Site &S, const FunctionDecl &F,

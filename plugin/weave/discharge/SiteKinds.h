@@ -47,18 +47,6 @@ bool onlyChecks(const Site &S);
 /// library function with a dummy type (`char strdup();`) and is never executed.
 bool isConfigureProbe(const Site &S);
 
-/// Returns true if the site \p S is a coverage goal, that is, one of its
-/// transitions has the target GOAL.
-bool isGoal(const Site &S);
-
-/// Returns true if the active calls of `main` must be counted, because one of
-/// \p Sites applies only when the outermost call of `main` returns.
-bool needsMainDepth(llvm::ArrayRef<Site> Sites);
-
-/// Returns true if a transition of \p A has a DOUBT action, which declares a
-/// soundness caveat.
-bool declaresCaveats(const Automaton &A);
-
 /// Reports the soundness caveats that the automaton declares, with
 /// DOUBT actions, for the transitions at the site \p S in \p F.
 void reportDeclaredCaveats(const Site &S, const clang::FunctionDecl &F,

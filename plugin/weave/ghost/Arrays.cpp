@@ -117,7 +117,6 @@ const std::string &Arrays::stem() {
 void Arrays::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   const FunctionDecl &F = *C.Function;
   Codes Enter, Leave;
-  std::vector<Site> Last;
   for (unsigned K : OfFunction[I]) {
     const std::string Own = stem() + std::to_string(K);
     const auto Note = [Own, Word = Unit.AddressType](const Code &At,
@@ -138,27 +137,19 @@ void Arrays::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     }
     for (const Edge &E : C.Edges)
       if (E.Op.K == Operation::Kind::Call && E.Op.Node == Slots[K].Call) {
-        Site S;
-        S.E = &E;
-        S.NeedsValue = true;
-        S.Upkeep = [Note, Call = Slots[K].Call](const auto &Text) {
+        const auto Record = [Note,
+                             Call = Slots[K].Call](const OperandText &Text) {
           return Note(Text(Call), c::parens(Text(Call->getArg(0))));
         };
-        Last.push_back(std::move(S));
+        Sites.push_back(Site::upkeep(E, /*Before=*/false, Record));
+        Sites.back().NeedsValue = true;
       }
   }
-  for (const Edge &E : C.Edges) {
-    const bool IsEntry = E.Op.K == Operation::Kind::FunctionEntry;
-    const Codes &Text = IsEntry ? Enter : Leave;
-    if (Text.empty() || (!IsEntry && E.Op.K != Operation::Kind::FunctionReturn))
-      continue;
-    Site S;
-    S.E = &E;
-    S.Before = !IsEntry;
-    S.Upkeep = [All = c::list(Text)](const auto &) { return All; };
-    Last.push_back(std::move(S));
-  }
-  llvm::append_range(Sites, Last);
+  for (const Edge &E : C.Edges)
+    if (E.Op.K == Operation::Kind::FunctionEntry && !Enter.empty())
+      Sites.push_back(Site::upkeep(E, /*Before=*/false, c::list(Enter)));
+    else if (E.Op.K == Operation::Kind::FunctionReturn && !Leave.empty())
+      Sites.push_back(Site::upkeep(E, /*Before=*/true, c::list(Leave)));
 }
 
 Code Arrays::extendWithin(const Code &Within) {

@@ -119,18 +119,14 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
       Add(Cell, 0, Cells->mayBeInitialized(Cell, E));
     if (Text.empty())
       continue;
-    Site S;
-    S.E = &E;
     // Set the flag as soon as the variable's address is taken, since the
     // variable may be written through that pointer at any later time.
     const auto *U = dyn_cast_or_null<UnaryOperator>(E.Op.Node);
-    S.Before = U && U->getOpcode() == UO_AddrOf;
-    S.Upkeep = [All = c::list(Text)](const auto &) { return All; };
-    (S.Before ? Last : Upkeep).push_back(std::move(S));
+    const bool Before = U && U->getOpcode() == UO_AddrOf;
+    (Before ? Last : Upkeep).push_back(Site::upkeep(E, Before, c::list(Text)));
   }
   for (auto *More : {&Sites, &Last})
-    Upkeep.insert(Upkeep.end(), std::make_move_iterator(More->begin()),
-                  std::make_move_iterator(More->end()));
+    llvm::move(*More, std::back_inserter(Upkeep));
   Sites = std::move(Upkeep);
 }
 

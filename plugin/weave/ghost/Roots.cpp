@@ -345,16 +345,12 @@ void Roots::registerVarArgs(const FunctionDecl &F, const Edge &E,
       Hold.push_back(c::quote("$0(&$1, sizeof $1)", Push, Copy));
       Release.push_back(c::quote("$0(&$1, 0)", Push, Copy));
     }
-    Site S;
-    S.E = &E;
-    S.Upkeep = [All = c::list(Release)](const auto &) { return All; };
-    Sites.push_back(S);
-    S.Before = true;
-    S.Upkeep = [=](const auto &Text) {
-      return c::quote("$0 = $1($2), $3", Copy, IsRecord ? "" : "(void *)",
-                      Text(Argument), c::list(Hold));
-    };
-    Sites.push_back(std::move(S));
+    Sites.push_back(Site::upkeep(E, /*Before=*/false, c::list(Release)));
+    Sites.push_back(
+        Site::upkeep(E, /*Before=*/true, [=](const OperandText &Text) {
+          return c::quote("$0 = $1($2), $3", Copy, IsRecord ? "" : "(void *)",
+                          Text(Argument), c::list(Hold));
+        }));
   }
 }
 
@@ -381,20 +377,13 @@ void Roots::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   for (const Code &RootFunction : Sets.rootFunctions("LEAVE"))
     Leave.push_back(c::call(RootFunction));
   std::vector<Site> Own;
-  for (const Edge &E : C.Edges) {
+  for (const Edge &E : C.Edges)
     if (E.Op.K == Operation::Kind::Call)
       registerVarArgs(F, E, Own);
-    bool IsEntry = E.Op.K == Operation::Kind::FunctionEntry;
-    if (!IsEntry && E.Op.K != Operation::Kind::FunctionReturn)
-      continue;
-    Site S;
-    S.E = &E;
-    S.Before = !IsEntry;
-    S.Upkeep = [Text = c::list(IsEntry ? Enter : Leave)](const auto &) {
-      return Text;
-    };
-    Own.push_back(std::move(S));
-  }
+    else if (E.Op.K == Operation::Kind::FunctionEntry)
+      Own.push_back(Site::upkeep(E, /*Before=*/false, c::list(Enter)));
+    else if (E.Op.K == Operation::Kind::FunctionReturn)
+      Own.push_back(Site::upkeep(E, /*Before=*/true, c::list(Leave)));
   // Unregister the function's locals before the leak check at the end of the
   // program runs.
   Sites.insert(Sites.begin(), Own.begin(), Own.end());

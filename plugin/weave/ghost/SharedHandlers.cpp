@@ -148,10 +148,8 @@ static bool mayReactToEnd(const Site &S, const FunctionDecl &F) {
       (K == Operation::Kind::FunctionReturn ? !F.isMain()
                                             : K != Operation::Kind::Call))
     return false;
-  return llvm::any_of(S.Reactions, [](const Reaction &R) {
-    return llvm::any_of(R.Alternatives, [](const Alternative &Alt) {
-      return mentions(*Alt.T->When, Trigger::Kind::Exit);
-    });
+  return S.anyAlternative([](const Alternative &Alt) {
+    return mentions(*Alt.T->When, Trigger::Kind::Exit);
   });
 }
 
@@ -161,14 +159,10 @@ void SharedHandlers::prepare(const FunctionDecl &F, std::vector<Site> &Sites) {
     if (!mayReactToEnd(Sites[I], F) || Sites[I].E == Done)
       continue;
     Done = Sites[I].E;
-    for (const List &L : {Normal, Quick}) {
-      Site Run;
-      Run.E = Done;
-      Run.Before = true;
-      Run.Upkeep = runBefore(Sites[I], L);
-      if (Run.Upkeep)
-        Sites.insert(Sites.begin() + I++, std::move(Run));
-    }
+    for (const List &L : {Normal, Quick})
+      if (const auto Run = runBefore(Sites[I], L))
+        Sites.insert(Sites.begin() + I++,
+                     Site::upkeep(*Done, /*Before=*/true, Run));
   }
 }
 

@@ -29,11 +29,8 @@ Code watchedDefinitions(const UnitWeave &Unit) {
 
 static bool anyAction(const Site &S,
                       llvm::function_ref<bool(const Action &)> Is) {
-  return llvm::any_of(S.Reactions, [&](const Reaction &R) {
-    return llvm::any_of(R.Alternatives, [&](const Alternative &Alt) {
-      return llvm::any_of(Alt.T->Actions, Is);
-    });
-  });
+  return S.anyAlternative(
+      [&](const Alternative &Alt) { return llvm::any_of(Alt.T->Actions, Is); });
 }
 
 /// Removes possible callees from the site \p S of an indirect call. The

@@ -12,25 +12,19 @@ namespace {
 
 /// Returns true if \p S matches a label rather than the operation after it.
 bool matchesLabel(const Site &S) {
-  auto IsLabelTrigger = [](const Reaction &R) {
-    return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
-      return Alt.T->When->K == Trigger::Kind::Label;
-    });
-  };
   return S.AtLabel ||
-         (llvm::all_of(S.Reactions, IsLabelTrigger) && !S.Reactions.empty());
+         (!S.Reactions.empty() && S.allAlternatives([](const Alternative &Alt) {
+           return Alt.T->When->K == Trigger::Kind::Label;
+         }));
 }
 
 /// Returns true if the code for the site \p S refers to nothing that is local
 /// to the instrumented function, so that it can run in a helper function
 /// without arguments.
 bool namesNoLocals(const Site &S) {
-  return !S.Inst && !S.Upkeep &&
-         llvm::all_of(S.Reactions, [](const Reaction &R) {
-           return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
-             return !Alt.isGuarded() && Alt.Bound.empty();
-           });
-         });
+  return !S.Inst && !S.Upkeep && S.allAlternatives([](const Alternative &Alt) {
+    return !Alt.isGuarded() && Alt.Bound.empty();
+  });
 }
 
 /// Returns the statement after the label at \p Place.

@@ -12,10 +12,8 @@ namespace transver {
 /// Returns true if \p S only emits trace output. No verdict depends on a trace,
 /// so such a site may be skipped without a diagnostic.
 static bool onlyEmitsTrace(const Site &S) {
-  return !S.Upkeep && llvm::all_of(S.Reactions, [](const Reaction &R) {
-    return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
-      return onlyEmitsTrace(*Alt.T);
-    });
+  return !S.Upkeep && S.allAlternatives([](const Alternative &Alt) {
+    return onlyEmitsTrace(*Alt.T);
   });
 }
 

@@ -98,10 +98,8 @@ ReportBuilder::Operation UnitWeave::describe(const Site &S,
   setPlace(O, locationOf(S, F), Context.getSourceManager());
   O.IsAuxiliary =
       Context.getSourceManager().isInSystemHeader(F.getLocation()) ||
-      llvm::none_of(S.Reactions, [&](const Reaction &R) {
-        return llvm::any_of(R.Alternatives, [&](const Alternative &Alt) {
-          return canFail(*Alt.T, *Automata[S.Automaton]);
-        });
+      !S.anyAlternative([&](const Alternative &Alt) {
+        return canFail(*Alt.T, *Automata[S.Automaton]);
       });
   if (!O.IsAuxiliary)
     setSurroundings(O, locationOf(S, F), Context.getSourceManager());

@@ -24,12 +24,11 @@ Code markAtomicStep(const Site &S, const Code &Text, bool IsCall,
     return Text;
   const Automaton &A = *Unit.Automata[S.Automaton];
   const bool HasState = !Unit.GhostsOf[S.Automaton].State.empty();
-  bool Changes = HasState;
-  for (const Reaction &R : S.Reactions)
-    for (const Alternative &Alt : R.Alternatives)
-      Changes |= Alt.T->To == Transition::Target::Stop ||
-                 hasAction(*Alt.T, Action::Kind::Do) ||
-                 hasAction(*Alt.T, Action::Kind::Assume);
+  const bool Changes = HasState || S.anyAlternative([](const Alternative &Alt) {
+    return Alt.T->To == Transition::Target::Stop ||
+           hasAction(*Alt.T, Action::Kind::Do) ||
+           hasAction(*Alt.T, Action::Kind::Assume);
+  });
   // A library model runs as one atomic step. Instrumentation inside it that
   // only updates the tracked allocations or thread-local variables belongs to
   // that step and needs no context switch of its own.
