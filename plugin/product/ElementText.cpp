@@ -84,15 +84,12 @@ std::unique_ptr<CExpr> ElementText::convert(const Expr *E) {
   }
   if (const auto *Truth = dyn_cast<CXXBoolLiteralExpr>(E))
     return leaf(CExpr::Kind::Number, Truth->getValue() ? "1" : "0");
-  if (const auto *U = dyn_cast<UnaryOperator>(E)) {
-    if (U->getOpcode() == UO_Extension)
-      return convert(U->getSubExpr());
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
     if (U->isArithmeticOp() || U->isIncrementDecrementOp() ||
         U->getOpcode() == UO_AddrOf || U->getOpcode() == UO_Deref)
       return Make(U->isPostfix() ? CExpr::Kind::Postfix : CExpr::Kind::Prefix,
                   UnaryOperator::getOpcodeStr(U->getOpcode()),
                   {U->getSubExpr()});
-  }
   if (const auto *B = dyn_cast<BinaryOperator>(E))
     return Make(CExpr::Kind::Binary, B->getOpcodeStr(),
                 {B->getLHS(), B->getRHS()});

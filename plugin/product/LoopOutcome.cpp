@@ -18,16 +18,8 @@ LoopOutcome negate(LoopOutcome O) {
 /// Atom evaluates to Truth. Sets Found to whether Atom occurs in Cond.
 LoopOutcome decide(const Expr *Cond, const Expr *Atom, bool Truth,
                    bool &Found) {
+  // This also looks through `__extension__`, _Generic and __builtin_choose_expr.
   Cond = Cond->IgnoreParenCasts();
-  if (const auto *U = dyn_cast<UnaryOperator>(Cond))
-    if (U->getOpcode() == UO_Extension)
-      return decide(U->getSubExpr(), Atom, Truth, Found);
-  if (const auto *G = dyn_cast<GenericSelectionExpr>(Cond))
-    if (!G->isResultDependent())
-      return decide(G->getResultExpr(), Atom, Truth, Found);
-  if (const auto *Ch = dyn_cast<ChooseExpr>(Cond))
-    if (!Ch->isConditionDependent())
-      return decide(Ch->getChosenSubExpr(), Atom, Truth, Found);
   Found = false;
   if (Cond == Atom->IgnoreParenCasts()) {
     Found = true;

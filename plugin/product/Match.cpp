@@ -26,9 +26,6 @@ namespace transver {
 const Expr *stripForMatching(const Expr *E) {
   for (;;) {
     const Expr *Next = E->IgnoreParenImpCasts();
-    if (const auto *U = dyn_cast<UnaryOperator>(Next))
-      if (U->getOpcode() == UO_Extension)
-        Next = U->getSubExpr();
     // An earlier stage spells C23's `true` as `(_Bool)1`.
     if (const auto *C = dyn_cast<CStyleCastExpr>(Next))
       if (const auto *Truth =

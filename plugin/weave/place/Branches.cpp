@@ -37,18 +37,12 @@ void collectAtoms(const Expr *Cond,
   const Expr *Whole = Cond->IgnoreParenImpCasts();
   Cond = Cond->IgnoreParenCasts();
   if (const auto *U = dyn_cast<UnaryOperator>(Cond))
-    if (U->getOpcode() == UO_LNot || U->getOpcode() == UO_Extension)
+    if (U->getOpcode() == UO_LNot)
       return collectAtoms(U->getSubExpr(), Atoms);
   if (const auto *C = dyn_cast<BinaryConditionalOperator>(Cond)) {
     collectAtoms(C->getCommon(), Atoms);
     return collectAtoms(C->getFalseExpr(), Atoms);
   }
-  if (const auto *G = dyn_cast<GenericSelectionExpr>(Cond))
-    if (!G->isResultDependent())
-      return collectAtoms(G->getResultExpr(), Atoms);
-  if (const auto *Ch = dyn_cast<ChooseExpr>(Cond))
-    if (!Ch->isConditionDependent())
-      return collectAtoms(Ch->getChosenSubExpr(), Atoms);
   if (const auto *B = dyn_cast<BinaryOperator>(Cond)) {
     if (B->getOpcode() == BO_Comma)
       return collectAtoms(B->getRHS(), Atoms);

@@ -47,8 +47,6 @@ Code Forms::holdLValue(const Expr *E, Use U, bool MustHold, Codes &Steps) {
   if (const auto *Unary = dyn_cast<UnaryOperator>(Bare)) {
     if (Unary->getOpcode() == UO_Deref)
       return c::quote("(*$0)", hold(Unary->getSubExpr(), U, MustHold, Steps));
-    if (Unary->getOpcode() == UO_Extension)
-      return holdLValue(Unary->getSubExpr(), U, MustHold, Steps);
     if (Unary->getOpcode() == UO_Real || Unary->getOpcode() == UO_Imag)
       return c::quote("($0 $1)",
                       UnaryOperator::getOpcodeStr(Unary->getOpcode()),
@@ -92,10 +90,6 @@ Code Forms::holdLValue(const Expr *E, Use U, bool MustHold, Codes &Steps) {
   }
   if (isa<DeclRefExpr>(Bare))
     return Program.textOf(Bare);
-  if (const auto *Generic = dyn_cast<GenericSelectionExpr>(Bare))
-    return holdLValue(Generic->getResultExpr(), U, MustHold, Steps);
-  if (const auto *Choose = dyn_cast<ChooseExpr>(Bare))
-    return holdLValue(Choose->getChosenSubExpr(), U, MustHold, Steps);
   // For a compound literal or statement expression, store the address in a
   // temporary. It stays valid for the rest of the full expression.
   return holdAddress(E, U, Steps);

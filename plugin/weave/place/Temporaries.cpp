@@ -178,10 +178,6 @@ bool BlockTemporaries::canHoldParts(const Expr *E, Use U) const {
   if (const auto *Member = dyn_cast<MemberExpr>(Bare))
     return Member->isArrow() ? Value(Member->getBase())
                              : canHold(Member->getBase(), U);
-  if (const auto *Generic = dyn_cast<GenericSelectionExpr>(Bare))
-    return canHold(Generic->getResultExpr(), U);
-  if (const auto *Choose = dyn_cast<ChooseExpr>(Bare))
-    return canHold(Choose->getChosenSubExpr(), U);
   return canDeclare(Context.getPointerType(E->getType()), U);
 }
 
