@@ -14,6 +14,7 @@
 #ifndef TRANSVER_FUZZ_COMPARISONS_H
 #define TRANSVER_FUZZ_COMPARISONS_H
 
+#include "../../common/linkage.h"
 #include <stddef.h>
 #include <stdint.h>
 
@@ -57,24 +58,25 @@ struct tv_comparison_log {
 };
 
 /* Where comparisons are logged, or null. The memory may be shared with another process. */
-extern struct tv_comparison_log *tv_active_log;
+extern struct tv_comparison_log *tv_active_log RESERVED(active_log);
 
 /* The number of logged comparisons, a reproducible measure of an execution's length. */
-extern uint64_t tv_comparison_total;
+extern uint64_t tv_comparison_total RESERVED(comparison_total);
 /* Above this total, each comparison of integers calls tv_on_comparison_limit(). */
-extern uint64_t tv_comparison_limit;
-extern void (*tv_on_comparison_limit)(void);
+extern uint64_t tv_comparison_limit RESERVED(comparison_limit);
+extern void (*tv_on_comparison_limit)(void) RESERVED(on_comparison_limit);
 
 /* Prepares LOG for the next execution. */
-void tv_forget_comparisons(struct tv_comparison_log *log);
+void tv_forget_comparisons(struct tv_comparison_log *log) RESERVED(forget_comparisons);
 
 /* Logs that CALLER has looked at two texts. Each ends after its limit or, if IS_STRING, before a
  * zero. */
 void tv_log_texts(const void *caller, enum tv_comparison_kind kind, int is_string, const void *seen,
-                  size_t seen_limit, const void *other, size_t other_limit);
+                  size_t seen_limit, const void *other, size_t other_limit) RESERVED(log_texts);
 
 /* Returns true if two variables were once equal to VALUE at CODE. It may have been forgotten. */
-int tv_has_matched(const struct tv_comparison_log *log, uint32_t code, uint64_t value);
+int tv_has_matched(const struct tv_comparison_log *log, uint32_t code, uint64_t value)
+    RESERVED(has_matched);
 
 static inline unsigned tv_place_of(uint32_t code) {
   return code * 0x9e3779b1u >> (32 - TV_PLACE_BITS);

@@ -12,6 +12,7 @@
 #ifndef TRANSVER_FUZZ_RESET_H
 #define TRANSVER_FUZZ_RESET_H
 
+#include "../../common/linkage.h"
 #include <stdio.h>
 
 /* What is reset, besides the variables and the descriptors. */
@@ -26,17 +27,17 @@ enum tv_reset_scope {
 /* The sections of the initialized and of the zero-initialized variables. */
 extern const struct tv_section {
   char *begin, *end;
-} tv_sections[2];
+} tv_sections[2] RESERVED(sections);
 
 /* Saves the state. NULL_DEVICE is a descriptor of /dev/null, and higher ones belong to the
  * executions. Returns 0 if that fails, or if forking is faster than TV_RESET_C_LIBRARY. */
-int tv_save_state(enum tv_reset_scope scope, int null_device);
+int tv_save_state(enum tv_reset_scope scope, int null_device) RESERVED(save_state);
 
 /* Returns the open stream that was opened last. */
-FILE *tv_latest_stream(void);
+FILE *tv_latest_stream(void) RESERVED(latest_stream);
 
 /* Restores the saved state. The streams up to LATEST stay open, and so does OWN. Either may be
  * null. */
-void tv_restore_state(FILE *latest, FILE *own);
+void tv_restore_state(FILE *latest, FILE *own) RESERVED(restore_state);
 
 #endif

@@ -9,6 +9,7 @@
 #ifndef TRANSVER_FUZZ_SUPERVISOR_H
 #define TRANSVER_FUZZ_SUPERVISOR_H
 
+#include "../../common/linkage.h"
 #include <stdint.h>
 #include <sys/types.h>
 
@@ -21,18 +22,18 @@ struct tv_supervision {
 
 /* Returns only in a new child, with the number of earlier ones. The supervisor exits with the
  * status of the last. Must be called before libFuzzer reads its OPTIONS. */
-unsigned tv_supervise(char **options, struct tv_supervision how);
+unsigned tv_supervise(char **options, struct tv_supervision how) RESERVED(supervise);
 
 /* Lets the supervisor, whose state is still the initial one, call `on_request`. Waits for that. */
-void tv_ask_supervisor(void);
+void tv_ask_supervisor(void) RESERVED(ask_supervisor);
 
 /* Returns the value of libFuzzer's option NAME, such as "-runs=", or -1. */
-long long tv_fuzzer_option(char **options, const char *name);
+long long tv_fuzzer_option(char **options, const char *name) RESERVED(fuzzer_option);
 
 /* Returns the exit status of CHILD, or 2 if a signal has ended it. */
-int tv_wait_for_child(pid_t child);
+int tv_wait_for_child(pid_t child) RESERVED(wait_for_child);
 
 /* Ends the process with the message for errno, unless a step of the fuzzer's start SUCCEEDED. */
-void tv_require_to_start(int succeeded);
+void tv_require_to_start(int succeeded) RESERVED(require_to_start);
 
 #endif

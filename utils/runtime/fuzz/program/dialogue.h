@@ -12,6 +12,6 @@
 
 /* Runs the program on F or on a part of it, and adds the answers. Does nothing if each execution
  * needs a new process. */
-void tv_continue_dialogue(struct fields *f);
+void tv_continue_dialogue(struct fields *f) RESERVED(continue_dialogue);
 
 #endif

@@ -8,6 +8,7 @@
 #ifndef TRANSVER_FUZZ_EXECUTION_H
 #define TRANSVER_FUZZ_EXECUTION_H
 
+#include "../../common/linkage.h"
 #include <setjmp.h>
 
 /* The exit statuses of a process that has a finding, and of one whose execution must be repeated in
@@ -22,16 +23,16 @@ extern struct execution {
   long long hang_check_start; /* in milliseconds; 0 if the hang detector is not examining it */
   volatile int has_allocated; /* from a sanitizer's heap */
   volatile int is_overdue; /* It ends after its next allocation. */
-} tv_execution;
+} tv_execution RESERVED(execution);
 
-_Noreturn void tv_start_execution(void);
+_Noreturn void tv_start_execution(void) RESERVED(start_execution);
 /* STATUS is that of the process, unless the execution is persistent. */
-_Noreturn void tv_finish_execution(int status);
-_Noreturn void tv_abandon_execution(void);
+_Noreturn void tv_finish_execution(int status) RESERVED(finish_execution);
+_Noreturn void tv_abandon_execution(void) RESERVED(abandon_execution);
 /* Prepares for another persistent execution. */
-void tv_reset_execution(void);
+void tv_reset_execution(void) RESERVED(reset_execution);
 
 /* Ends the process in a few seconds. A program that corrupts memory can make the fuzzer hang. */
-void tv_start_watchdog(void);
+void tv_start_watchdog(void) RESERVED(start_watchdog);
 
 #endif

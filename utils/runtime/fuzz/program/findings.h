@@ -11,14 +11,15 @@
 #ifndef TRANSVER_FUZZ_FINDINGS_H
 #define TRANSVER_FUZZ_FINDINGS_H
 
+#include "../../common/linkage.h"
 #include "../core/faults.h"
 
 /* The value of TRANSVER_KNOWN, or null. */
-extern const char *tv_known_sites;
+extern const char *tv_known_sites RESERVED(known_sites);
 
 /* Ends the execution with a fault that has no place in the code. */
-_Noreturn void tv_fail_as(enum FaultKind kind);
+_Noreturn void tv_fail_as(enum FaultKind kind) RESERVED(fail_as);
 
-void tv_forget_finding(void);
+void tv_forget_finding(void) RESERVED(forget_finding);
 
 #endif

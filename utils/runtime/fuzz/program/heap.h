@@ -4,6 +4,8 @@
 #ifndef TRANSVER_FUZZ_HEAP_H
 #define TRANSVER_FUZZ_HEAP_H
 
+#include "../../common/linkage.h"
+
 struct heap {
   int (*separate)(void); /* Returns 0 if that is impossible. */
   void (*reset)(void); /* May be null. */
@@ -11,10 +13,10 @@ struct heap {
 
 /* The program gets the C library's heap, which is copied back. libFuzzer gets a simple arena. This
  * fails if the program has its own allocator. */
-extern const struct heap tv_arena_heap;
+extern const struct heap tv_arena_heap RESERVED(arena_heap);
 
 /* A sanitizer's heap cannot be copied, so what an execution has allocated is freed. This fails if
  * the program's variables point to blocks that constructors have allocated. */
-extern const struct heap tv_sanitizer_heap;
+extern const struct heap tv_sanitizer_heap RESERVED(sanitizer_heap);
 
 #endif

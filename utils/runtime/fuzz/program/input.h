@@ -13,6 +13,7 @@
 #ifndef TRANSVER_FUZZ_INPUT_H
 #define TRANSVER_FUZZ_INPUT_H
 
+#include "../../common/linkage.h"
 #include <stddef.h>
 
 enum {
@@ -33,19 +34,21 @@ struct fields {
   struct field choices, strings[MAX_STRINGS + MAX_VARIABLES], text;
 };
 
-void tv_unpack_fields(struct fields *f, const unsigned char *data, size_t size);
+void tv_unpack_fields(struct fields *f, const unsigned char *data, size_t size)
+    RESERVED(unpack_fields);
 /* Encodes F into DATA. Returns the size, or 0 if it exceeds CAPACITY. */
-size_t tv_pack_fields(const struct fields *f, unsigned char *data, size_t capacity);
+size_t tv_pack_fields(const struct fields *f, unsigned char *data, size_t capacity)
+    RESERVED(pack_fields);
 
-void tv_set_field(struct field *field, const void *text, size_t size);
+void tv_set_field(struct field *field, const void *text, size_t size) RESERVED(set_field);
 /* Replaces SIZE bytes at offset AT with OTHER, unless the result is too long. */
 void tv_replace_text(struct field *field, unsigned at, unsigned size, const char *other,
-                     unsigned other_size);
-void tv_remove_argument(struct fields *f, unsigned at);
+                     unsigned other_size) RESERVED(replace_text);
+void tv_remove_argument(struct fields *f, unsigned at) RESERVED(remove_argument);
 
 /* Calls FAILS for smaller variants of an input, for at most 600 executions or MILLISECONDS. The
  * last call that returns true has got the result. */
 void tv_minimize_fields(const unsigned char *data, size_t size, long milliseconds,
-                        int (*fails)(const unsigned char *, size_t));
+                        int (*fails)(const unsigned char *, size_t)) RESERVED(minimize_fields);
 
 #endif

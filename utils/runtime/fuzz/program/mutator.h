@@ -11,9 +11,10 @@
 #ifndef TRANSVER_FUZZ_MUTATOR_H
 #define TRANSVER_FUZZ_MUTATOR_H
 
+#include "../../common/linkage.h"
 #include <stddef.h>
 
 /* Mutates DATA in place, and returns its new size. */
-size_t tv_mutate_input(unsigned char *data, size_t size, size_t capacity);
+size_t tv_mutate_input(unsigned char *data, size_t size, size_t capacity) RESERVED(mutate_input);
 
 #endif

@@ -8,10 +8,12 @@
 #ifndef TRANSVER_FUZZ_PROCESSES_H
 #define TRANSVER_FUZZ_PROCESSES_H
 
+#include "../../common/linkage.h"
 #include <stddef.h>
 #include <stdint.h>
 
 /* Runs the program on DATA. Returns whether it was abandoned after LIMIT comparisons. */
-int tv_execute_input(const unsigned char *data, size_t size, uint64_t limit);
+int tv_execute_input(const unsigned char *data, size_t size, uint64_t limit)
+    RESERVED(execute_input);
 
 #endif

@@ -13,10 +13,8 @@
 #ifndef TRANSVER_FUZZ_PROGRAM_H
 #define TRANSVER_FUZZ_PROGRAM_H
 
+#include "../../common/linkage.h"
 #include <stddef.h>
-
-/* Weak, because the program may define these functions itself. */
-#define API __attribute__((weak))
 
 extern const struct fuzzed_program {
   int (*main)(int count, char **arguments);
@@ -43,7 +41,7 @@ extern const struct fuzzed_program {
   int finds_hangs; /* It is linked with the hang detector (hangs/hangs.h). */
   /* The first input that times out is written to the file that TRANSVER_SLOW names, if any. */
   int reports_timeout;
-} tv_fuzzed;
+} tv_fuzzed RESERVED(fuzzed);
 
 __attribute__((weak)) void __msan_unpoison(const volatile void *at, size_t size);
 

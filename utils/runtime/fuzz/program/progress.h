@@ -28,7 +28,7 @@ extern struct shared {
   char site[MAX_SITE]; /* of the violation found (findings.h) */
   size_t size;
   unsigned char data[MAX_PACKED]; /* the current input */
-} *tv_shared;
+} *tv_shared RESERVED(shared);
 
 /* Is kept in the file that TRANSVER_PROGRESS names, if any. The driver shows the counts, and a
  * later run of the same executable continues them. */
@@ -38,23 +38,23 @@ extern struct progress {
   unsigned long long counters, timeouts;
   unsigned long long usual_comparisons; /* a moving average over the complete executions */
   unsigned char covered[]; /* 0xff for each counter that was ever nonzero */
-} *tv_progress;
+} *tv_progress RESERVED(progress);
 
 /* Maps both, and returns whether it succeeded. Until then, tv_shared is private. */
-int tv_open_progress(void);
+int tv_open_progress(void) RESERVED(open_progress);
 
 /* These pass the coverage of an execution in a new process to the fuzzer. */
-void tv_send_coverage(void);
-void tv_receive_coverage(void);
+void tv_send_coverage(void) RESERVED(send_coverage);
+void tv_receive_coverage(void) RESERVED(receive_coverage);
 
 /* Adds the coverage of the last execution. Returns whether it has a new edge. */
-int tv_add_coverage(void);
+int tv_add_coverage(void) RESERVED(add_coverage);
 
 /* Returns the number of comparisons after which to abandon the next execution. Interactive programs
  * often spin at the end of their input, and waiting for the timer would allow only 25 executions
  * per second. Some executions stay unlimited, for bugs that take many iterations. */
-uint64_t tv_next_comparison_limit(void);
+uint64_t tv_next_comparison_limit(void) RESERVED(next_comparison_limit);
 
-long long tv_clock_milliseconds(void);
+long long tv_clock_milliseconds(void) RESERVED(clock_milliseconds);
 
 #endif
