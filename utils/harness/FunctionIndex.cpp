@@ -3,11 +3,11 @@
 
 #include "harness/FunctionIndex.h"
 #include "automaton/Embedded.h"
-#include "automaton/PropertyFinder.h"
 #include "harness/HandOver.h"
 #include "harness/ParameterConventions.h"
 #include "shared/Serialize.h"
 #include "support/Reached.h"
+#include "support/ast/Children.h"
 #include "support/options/Options.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/Expr.h"
@@ -145,22 +145,17 @@ private:
   static std::vector<StringRef> importsOf(const Decl &D) {
     std::vector<StringRef> Names;
     const auto *Var = dyn_cast<VarDecl>(&D);
-    std::vector<const Stmt *> Work = {Var ? Var->getAnyInitializer()
-                                          : D.getBody()};
-    for (size_t I = 0; I < Work.size(); ++I) {
-      if (!Work[I])
-        continue;
-      llvm::append_range(Work, Work[I]->children());
-      const auto *Name = dyn_cast<DeclRefExpr>(Work[I]);
+    forEachIn(Var ? Var->getAnyInitializer() : D.getBody(), [&](const Stmt *S) {
+      const auto *Name = dyn_cast<DeclRefExpr>(S);
       const ValueDecl *Used = Name ? Name->getDecl() : nullptr;
       if (!Used || !isa<FunctionDecl, VarDecl>(Used) ||
           !Used->isExternallyVisible())
-        continue;
+        return;
       if (Used->isWeak() ||
           llvm::none_of(Used->redecls(),
                         [](const Decl *Each) { return isExported(*Each); }))
         Names.push_back(Used->getName());
-    }
+    });
     return Names;
   }
 
@@ -202,19 +197,17 @@ private:
     for (const Decl *D : reachedBy(F)) {
       if (const auto [Known, IsNew] = FactsOf.try_emplace(D); IsNew) {
         const auto *Var = dyn_cast<VarDecl>(D);
-        std::vector<const Stmt *> Work = {Var && !Var->isExternallyVisible()
-                                              ? Var->getAnyInitializer()
-                                              : D->getBody()};
+        const Stmt *Code = Var && !Var->isExternallyVisible()
+                               ? Var->getAnyInitializer()
+                               : D->getBody();
         std::string Text;
         llvm::raw_string_ostream Facts(Text);
-        if (Var && Work[0])
-          Work[0]->printPretty(Facts, nullptr, Context.getPrintingPolicy());
-        for (size_t I = 0; I < Work.size(); ++I) {
-          if (const auto *E = dyn_cast_or_null<Expr>(Work[I]))
+        if (Var && Code)
+          Code->printPretty(Facts, nullptr, Context.getPrintingPolicy());
+        forEachIn(Code, [&](const Stmt *S) {
+          if (const auto *E = dyn_cast<Expr>(S))
             addFacts(*E, Facts);
-          if (const Stmt *S = Work[I])
-            llvm::append_range(Work, S->children());
-        }
+        });
         Known->second = llvm::xxHash64(Facts.str());
       }
       Sum = Sum * 31 + FactsOf[D];

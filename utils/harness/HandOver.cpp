@@ -3,25 +3,13 @@
 
 #include "harness/HandOver.h"
 #include "support/Library.h"
+#include "support/ast/Children.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/AST/Expr.h"
 
 using namespace clang;
 
 namespace transver {
-
-static bool anyStatement(const Stmt *Root,
-                         llvm::function_ref<bool(const Stmt &)> Holds) {
-  std::vector<const Stmt *> Work = {Root};
-  for (size_t I = 0; I < Work.size(); ++I) {
-    if (!Work[I])
-      continue;
-    if (Holds(*Work[I]))
-      return true;
-    llvm::append_range(Work, Work[I]->children());
-  }
-  return false;
-}
 
 static bool holdsPointer(QualType T) {
   const Type *Element = T->getBaseElementTypeUnsafe();
@@ -86,14 +74,13 @@ static bool leavesPointer(const Stmt &S, const FunctionDecl &F) {
 }
 
 bool mayLeavePointer(const FunctionDecl &F) {
-  return anyStatement(F.getBody(),
-                      [&](const Stmt &S) { return leavesPointer(S, F); });
+  return anyIn(F.getBody(),
+               [&](const Stmt *S) { return leavesPointer(*S, F); });
 }
 
 bool mayReturnPointer(const FunctionDecl &F) {
-  return isCompound(F.getReturnType()) &&
-         anyStatement(F.getBody(), [](const Stmt &S) {
-           const auto *Return = dyn_cast<ReturnStmt>(&S);
+  return isCompound(F.getReturnType()) && anyIn(F.getBody(), [](const Stmt *S) {
+           const auto *Return = dyn_cast<ReturnStmt>(S);
            return Return && Return->getRetValue() &&
                   !isStatic(*Return->getRetValue());
          });

@@ -364,9 +364,7 @@ private:
                 ((mentions(Extent.Name, "max*") || Extent.Uses.empty() ||
                   (IsVoid && mentions(F.Name, "str string"))) &&
                  P.Summary & Scanned));
-      if (IsOutput)
-        return Role::Output;
-      return Role::Input;
+      return IsOutput ? Role::Output : Role::Input;
     }
     if (mentions(P.Name, "*end limit") && Element.IsConst &&
         !(P.Summary & UsedAsString))

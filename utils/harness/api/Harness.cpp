@@ -4,6 +4,7 @@
 #include "harness/api/Harness.h"
 #include "harness/api/Names.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
 
@@ -148,7 +149,6 @@ const char *const FuzzerRuntime[] = {
 #include "transver/harness-objects.inc"
     ,
 #include "transver/harness-mutator.inc"
-#include "llvm/Support/FormatVariadic.h"
 };
 
 void printRuntimeFile(raw_ostream &OS, StringRef Text) {

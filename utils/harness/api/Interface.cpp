@@ -12,22 +12,14 @@ using namespace llvm;
 
 namespace transver::api {
 
-json::Value toJSON(TypeKind Kind) { return int(Kind); }
-
-bool fromJSON(const json::Value &V, TypeKind &Kind, json::Path P) {
-  int Number = 0;
-  const bool IsNumber = fromJSON(V, Number, P);
-  Kind = TypeKind(Number);
-  return IsNumber;
-}
-
-/// A path may have any bytes, unlike a string of JSON.
+/// The fields for which llvm::json has no conversion. A path may have any bytes,
+/// unlike a string of JSON.
 template <typename T>
-constexpr bool IsText = std::is_same_v<T, std::string> ||
-                        std::is_same_v<T, std::vector<std::string>>;
+constexpr bool IsCustom = std::is_enum_v<T> || std::is_same_v<T, std::string> ||
+                          std::is_same_v<T, std::vector<std::string>>;
 
 template <typename T> static json::Value writeField(const T &Field) {
-  if constexpr (IsText<T>)
+  if constexpr (IsCustom<T>)
     return serialization::write(Field);
   else
     return Field;
@@ -35,7 +27,7 @@ template <typename T> static json::Value writeField(const T &Field) {
 
 template <typename T>
 static bool readField(const json::Value &V, T &Field, json::Path P) {
-  if constexpr (IsText<T>)
+  if constexpr (IsCustom<T>)
     return serialization::read(V, Field);
   else
     return fromJSON(V, Field, P);

@@ -13,8 +13,7 @@ namespace transver::api {
 
 namespace {
 
-/// The limits of runtime/fuzz/harness/harness-api.h and
-/// runtime/harness-input.h.
+/// The limits of runtime/fuzz/harness/harness-api.h and harness-input.h.
 constexpr int MaxObjectArguments = 4, MaxFields = 24;
 
 /// Functions that must not get arbitrary arguments, or that would stall a
