@@ -7,7 +7,6 @@
 #include "driver/execution/HangDetector.h"
 #include "driver/support/Arguments.h"
 #include "driver/support/Property.h"
-#include "shared/TextFile.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -23,21 +22,6 @@ static bool remembers(const Automaton &A) {
 static bool marksGoals(const Automaton &A) {
   return A.anyTransition(
       [](const Transition &T) { return T.To == Transition::Target::Goal; });
-}
-
-/// Returns the automata of a property or file. The plugin reports any errors.
-static std::vector<Automaton> readAutomata(StringRef Name, bool IsFile) {
-  SourceText Text;
-  if (!IsFile)
-    Text.Buffers.push_back(propertyText(Name));
-  else if (auto File = readTextFile(Name))
-    Text.Buffers.push_back(std::move(*File));
-  if (Text.Buffers.empty() || !Text.Buffers[0])
-    return {};
-  ParsedAutomata Result = parseAutomata(Text);
-  if (Result.hasErrors())
-    return {};
-  return std::move(Result.Automata);
 }
 
 static StringRef replacingSanitizer(const Automaton &A) {
@@ -57,9 +41,14 @@ bool findMonitorNeeds(ArrayRef<std::string> PluginArgs, bool CanDetectHangs,
     Needs.PluginArgs.push_back(Arg);
     if (Option != "property" && Option != "automaton")
       continue;
-    const std::vector<Automaton> All =
-        readAutomata(Name, Option == "automaton");
-    if (!All.empty() && all_of(All, [](const Automaton &A) {
+    const ParsedAutomata Parsed = parseProperty(Name, Option == "automaton");
+    const std::vector<Automaton> &All = Parsed.Automata;
+    // The plugin reports the errors.
+    if (Parsed.hasErrors() || All.empty()) {
+      Needs.Plugin = true;
+      continue;
+    }
+    if (all_of(All, [](const Automaton &A) {
           return !replacingSanitizer(A).empty();
         })) {
       for (const Automaton &A : All) {
@@ -69,7 +58,7 @@ bool findMonitorNeeds(ArrayRef<std::string> PluginArgs, bool CanDetectHangs,
       Needs.PluginArgs.pop_back();
       continue;
     }
-    if (CanDetectHangs && !All.empty() && all_of(All, [](const Automaton &A) {
+    if (CanDetectHangs && all_of(All, [](const Automaton &A) {
           return is_contained(A.Native, MonitorsHangs);
         })) {
       Needs.Hangs = true;

@@ -3,11 +3,9 @@
 
 #include "driver/check/ListedUnit.h"
 #include "driver/commands/Commands.h"
-#include "driver/execution/ProgramInputs.h"
 #include "driver/fuzzing/Seeds.h"
 #include "driver/support/CompileCommands.h"
-#include "driver/support/Limits.h"
-#include "harness/api/Names.h"
+#include "driver/support/Paths.h"
 #include "shared/OwnFiles.h"
 #include "shared/Wildcards.h"
 #include "llvm/Support/FileSystem.h"
@@ -17,16 +15,6 @@
 using namespace llvm;
 
 namespace transver {
-
-/// Returns the relative path from the directory \p From to \p To. Both are
-/// absolute.
-static std::string pathBetween(StringRef From, StringRef To) {
-  std::string Up;
-  for (; sys::path::is_absolute(relativeTo(From, To));
-       From = sys::path::parent_path(From))
-    Up += "../";
-  return Up + relativeTo(From, To);
-}
 
 /// Writes the harness to \p Path, with includes that survive moving the
 /// project.

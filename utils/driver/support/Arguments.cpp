@@ -6,7 +6,6 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/Regex.h"
-#include "llvm/Support/raw_ostream.h"
 
 using namespace llvm;
 
@@ -20,10 +19,7 @@ StringRef Arguments::get(StringRef Name, StringRef Otherwise) const {
 }
 
 bool Arguments::has(StringRef Name) const {
-  for (const auto &Option : Options)
-    if (Option.first == Name)
-      return true;
-  return false;
+  return is_contained(make_first_range(Options), Name);
 }
 
 std::vector<OptionInfo> optionsOf(unsigned Groups) {

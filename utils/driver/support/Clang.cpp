@@ -31,12 +31,14 @@ std::string clangPath(StringRef Named) {
   return Environment && *Environment ? Environment : builtForClang();
 }
 
-std::string besideDriver(StringRef Name) {
+static std::string inInstallation(StringRef Dir, StringRef Name) {
   SmallString<256> Path(
       sys::path::parent_path(sys::path::parent_path(DriverPath)));
-  sys::path::append(Path, "lib", Name);
+  sys::path::append(Path, Dir, Name);
   return Path.str().str();
 }
+
+std::string besideDriver(StringRef Name) { return inInstallation("lib", Name); }
 
 bool findClang(StringRef Clang, std::string &Path) {
   // A path is used as is; a name is looked up in PATH.
@@ -55,10 +57,7 @@ bool findClang(StringRef Clang, std::string &Path) {
 }
 
 std::string runtimeDirectory() {
-  SmallString<256> Path(
-      sys::path::parent_path(sys::path::parent_path(DriverPath)));
-  sys::path::append(Path, "share", "transver", "runtime");
-  return Path.str().str();
+  return inInstallation("share", "transver/runtime");
 }
 
 bool findPlugin(std::string &Path) {

@@ -23,14 +23,9 @@ static unsigned costOf(const Automaton &A) {
 std::vector<DefaultProperty> defaultProperties(bool ForFunction) {
   std::vector<DefaultProperty> Found;
   for (const std::string &Name : allProperties()) {
-    SourceText Text;
-    Text.Buffers.push_back(propertyText(Name));
-    if (!Text.Buffers.back())
-      continue;
-    ParsedAutomata Parsed = parseAutomata(Text);
     DefaultProperty P;
     P.Name = Name;
-    for (const Automaton &A : Parsed.Automata) {
+    for (const Automaton &A : parseProperty(Name).Automata) {
       P.Cost = std::max(P.Cost, costOf(A));
       for (StringRef Line : A.Native)
         if (Line.consume_front("clang "))

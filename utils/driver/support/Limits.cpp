@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/support/Limits.h"
-#include "llvm/Support/Format.h"
-#include "llvm/Support/raw_ostream.h"
+#include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
 
@@ -23,10 +22,6 @@ bool parseSeconds(StringRef Text, double &Seconds) {
   return true;
 }
 
-std::string seconds(double Value) {
-  std::string Text;
-  raw_string_ostream(Text) << format("%.2f", Value) << " s";
-  return Text;
-}
+std::string seconds(double Value) { return formatv("{0:f2} s", Value); }
 
 } // namespace transver

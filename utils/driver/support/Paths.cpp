@@ -64,6 +64,14 @@ std::string relativeTo(StringRef Dir, StringRef Path) {
   return Path.str();
 }
 
+std::string pathBetween(StringRef From, StringRef To) {
+  std::string Up;
+  for (; sys::path::is_absolute(relativeTo(From, To));
+       From = sys::path::parent_path(From))
+    Up += "../";
+  return Up + relativeTo(From, To);
+}
+
 std::string absolutePath(StringRef Path, StringRef Dir) {
   SmallString<256> Full(Path);
   if (!sys::path::is_absolute(Path)) {

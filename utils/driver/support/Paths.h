@@ -32,6 +32,10 @@ std::vector<std::string> filesBelow(const std::string &Dir);
 /// Returns the absolute \p Path relative to \p Dir if it lies below \p Dir.
 std::string relativeTo(llvm::StringRef Dir, llvm::StringRef Path);
 
+/// Returns the relative path from the directory \p From to \p To. Both are
+/// absolute.
+std::string pathBetween(llvm::StringRef From, llvm::StringRef To);
+
 /// Resolves \p Path against \p Dir and removes its dots, but follows no links.
 std::string absolutePath(llvm::StringRef Path, llvm::StringRef Dir);
 

@@ -110,7 +110,6 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
     return isCanceled(Within) ? ProcessStatus::How::Stopped
                               : ProcessStatus::How::TimedOut;
   };
-  ProcessStatus Result;
   if (secondsLeft(Within) <= 0) {
     // The log may hold the output of an earlier process.
     if (sys::fs::is_regular_file(Log))
@@ -121,14 +120,10 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
   for (const std::string &Arg : Command)
     Argv.push_back(const_cast<char *>(Arg.c_str()));
   Argv.push_back(nullptr);
-  auto IsReplaced = [&](StringRef Old) {
-    for (const std::string &New : Environment)
-      if (Old.split('=').first == StringRef(New).split('=').first)
-        return true;
-    return false;
-  };
   for (char **Old = environ; *Old; ++Old)
-    if (!IsReplaced(*Old))
+    if (none_of(Environment, [&](StringRef New) {
+          return New.split('=').first == StringRef(*Old).split('=').first;
+        }))
       Variables.push_back(*Old);
   for (const std::string &New : Environment)
     Variables.push_back(const_cast<char *>(New.c_str()));
@@ -136,24 +131,21 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
   std::string In = Dir.str(), Out = Log.str();
 
   int Pipe[2];
-  if (pipe2(Pipe, O_CLOEXEC) < 0) {
-    Result.Reason = std::strerror(errno);
-    return Result;
-  }
+  if (pipe2(Pipe, O_CLOEXEC) < 0)
+    return {ProcessStatus::How::NotRun, 0, std::strerror(errno)};
   const pid_t Child = spawn(Argv.data(), Variables.data(), In.c_str(),
                             Out.c_str(), Within.Memory, Within.Nice, Pipe[1]);
   int ForkError = errno;
   close(Pipe[1]);
   if (Child < 0) {
     close(Pipe[0]);
-    Result.Reason = std::strerror(ForkError);
-    return Result;
+    return {ProcessStatus::How::NotRun, 0, std::strerror(ForkError)};
   }
   int Error = 0;
   ssize_t Got = read(Pipe[0], &Error, sizeof Error);
   close(Pipe[0]);
 
-  Result.Termination = ProcessStatus::How::Exited;
+  std::optional<ProcessStatus::How> Interruption;
   int Status = 0;
   int Yielded = 0;
   pollfd Exit = {watchExit(Child), POLLIN, 0};
@@ -162,7 +154,7 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
     if (Done == Child || (Done < 0 && errno != EINTR))
       break;
     if (secondsLeft(Within) <= 0) {
-      Result.Termination = CutShort();
+      Interruption = CutShort();
       if (Within.ForwardsInterrupt && ReceivedSignal && !kill(Child, SIGTERM))
         poll(&Exit, 1, /*timeout=*/400);
       kill(-Child, SIGKILL);
@@ -184,18 +176,13 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
   if (Exit.fd >= 0)
     close(Exit.fd);
   kill(-Child, SIGKILL); // Kill any remaining descendants.
-  if (Got == sizeof Error) {
-    Result.Termination = ProcessStatus::How::NotRun;
-    Result.Reason = std::strerror(Error);
-  } else if (Result.Termination == ProcessStatus::How::Exited) {
-    if (WIFSIGNALED(Status)) {
-      Result.Termination = ProcessStatus::How::Killed;
-      Result.Status = WTERMSIG(Status);
-    } else {
-      Result.Status = WEXITSTATUS(Status);
-    }
-  }
-  return Result;
+  if (Got == sizeof Error)
+    return {ProcessStatus::How::NotRun, 0, std::strerror(Error)};
+  if (Interruption)
+    return {*Interruption, 0, {}};
+  if (WIFSIGNALED(Status))
+    return {ProcessStatus::How::Killed, WTERMSIG(Status), {}};
+  return {ProcessStatus::How::Exited, WEXITSTATUS(Status), {}};
 }
 
 std::string describe(const ProcessStatus &E) {
@@ -313,8 +300,7 @@ static void removeAbandonedDirectories(const std::string &Own) {
 static unsigned ScopeDepth = 0;
 
 CleanupScope::CleanupScope() {
-  struct sigaction Action;
-  std::memset(&Action, 0, sizeof Action);
+  struct sigaction Action = {};
   Action.sa_handler = note;
   for (int Signal : {SIGINT, SIGTERM, SIGHUP, SIGPIPE})
     sigaction(Signal, &Action, nullptr);

@@ -3,14 +3,15 @@
 
 #include "driver/support/Property.h"
 #include "automaton/Embedded.h"
+#include "automaton/Parser.h"
 #include "automaton/PropertyFinder.h"
 #include "driver/support/Clang.h"
-#include "driver/support/Request.h"
-#include "driver/support/StringUtils.h"
+#include "driver/support/Messages.h"
+#include "shared/TextFile.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/Twine.h"
+#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -24,15 +25,23 @@ std::unique_ptr<MemoryBuffer> propertyText(StringRef Name) {
   return loadProperty(Name, automataDirectories(DriverPath));
 }
 
+ParsedAutomata parseProperty(StringRef Name, bool IsFile) {
+  SourceText Text;
+  if (!IsFile)
+    Text.Buffers.push_back(propertyText(Name));
+  else if (auto File = readTextFile(Name))
+    Text.Buffers.push_back(std::move(*File));
+  if (Text.Buffers.empty() || !Text.Buffers[0])
+    return {};
+  return parseAutomata(Text);
+}
+
 std::string aboutProperty(StringRef Text) {
   std::string About;
   Text = Text.ltrim();
-  if (Text.consume_front("/*")) {
-    SmallVector<StringRef, 16> Lines;
-    Text.substr(0, Text.find("*/")).split(Lines, '\n');
-    for (StringRef Line : Lines)
+  if (Text.consume_front("/*"))
+    for (const StringRef Line : split(Text.split("*/").first, '\n'))
       About += Line.trim().ltrim('*').trim().str() + '\n';
-  }
   while (Text.consume_front("//")) {
     StringRef Line;
     std::tie(Line, Text) = Text.split('\n');

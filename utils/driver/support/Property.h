@@ -17,11 +17,17 @@
 
 namespace transver {
 
+struct ParsedAutomata;
+
 /// Returns the names of all available properties.
 std::vector<std::string> allProperties();
 
 /// Returns the automaton file of the property \p Name, or null.
 std::unique_ptr<llvm::MemoryBuffer> propertyText(llvm::StringRef Name);
+
+/// Parses the property or, with \p IsFile, the file \p Name. Returns no automata
+/// if it cannot be read.
+ParsedAutomata parseProperty(llvm::StringRef Name, bool IsFile = false);
 
 /// Returns the leading comment of the automaton file \p Text. Its first line is
 /// a summary.

@@ -17,6 +17,11 @@ inline std::string utf8(llvm::StringRef Text) {
   return llvm::json::fixUTF8(Text);
 }
 
+/// Returns the JSON array of utf8() applied to \p Texts.
+inline llvm::json::Array textArray(llvm::ArrayRef<std::string> Texts) {
+  return llvm::json::Array(llvm::map_range(Texts, utf8));
+}
+
 /// Returns the string member \p Key of \p O, or an empty string.
 inline std::string textOf(const llvm::json::Object &O, llvm::StringRef Key) {
   std::string Text;
