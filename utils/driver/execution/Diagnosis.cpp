@@ -4,7 +4,6 @@
 #include "driver/execution/Diagnosis.h"
 #include "driver/execution/HangDetector.h"
 #include "driver/execution/Sandbox.h"
-#include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "runtime/hangs/hangs.h"

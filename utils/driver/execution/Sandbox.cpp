@@ -4,8 +4,8 @@
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/HangDetector.h"
 #include "driver/support/Clang.h"
+#include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
-#include "driver/support/Process.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
@@ -157,11 +157,10 @@ std::vector<std::string> buildSandboxCommand(const Tools &With,
                "CAP_SETGID"});
   else
     add(Line, {"--unshare-user"});
-  for (StringRef Variable :
-       {SearchPath, "LC_ALL=C", "HOME=/tmp/home", "TMPDIR=/tmp"})
-    add(Line,
-        {"--setenv", Variable.split('=').first, Variable.split('=').second});
-  for (StringRef Variable : Environment)
+  std::vector<StringRef> Variables = {SearchPath, "LC_ALL=C", "HOME=/tmp/home",
+                                      "TMPDIR=/tmp"};
+  append_range(Variables, Environment);
+  for (StringRef Variable : Variables)
     add(Line,
         {"--setenv", Variable.split('=').first, Variable.split('=').second});
   for (StringRef System : SystemPaths)
@@ -201,7 +200,7 @@ bool works(const Tools &With, std::string &Reason) {
   std::string Log = Own.create() ? "/dev/null" : Own.file("log");
   ProcessStatus E =
       runProcess(buildSandboxCommand(With, {"/bin/sh", "-c", ":"}, {}, {}), "",
-                 Log, {Clock::now() + std::chrono::seconds(10), 0, nullptr, 0});
+                 Log, {after(10)});
   if (auto Text = MemoryBuffer::getFile(Log))
     Reason = (*Text)->getBuffer().split('\n').first.str();
   if (Reason.empty())

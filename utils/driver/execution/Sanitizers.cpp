@@ -9,49 +9,10 @@ using namespace llvm;
 
 namespace transver {
 
-static StringRef flagsFor(Sanitize Purpose) {
-  switch (Purpose) {
-  case Sanitize::Addresses:
-    return "-fsanitize=address";
-  case Sanitize::AddressesAndContinue:
-    return "-fsanitize=address -fsanitize-recover=address";
-  case Sanitize::Initialization:
-    return "-fsanitize=memory";
-  case Sanitize::Overflow:
-    return "-fsanitize=signed-integer-overflow "
-           "-fsanitize-recover=signed-integer-overflow";
-  case Sanitize::Usual:
-    return "-fsanitize=address,undefined";
-  case Sanitize::TrapIndices:
-    return "-fsanitize=array-bounds,shift-exponent "
-           "-fsanitize-trap=array-bounds,shift-exponent";
-  case Sanitize::Library:
-    return "-fno-sanitize=all -fsanitize=address,array-bounds,"
-           "integer-divide-by-zero,shift,unreachable "
-           "-fsanitize-address-use-after-return=never "
-           "-fsanitize-recover=address "
-           "-fno-sanitize-recover=array-bounds,integer-divide-by-zero";
-  case Sanitize::Coverage:
-    return "-fsanitize=fuzzer-no-link";
-  case Sanitize::AllBlocks:
-    return "-fsanitize=fuzzer-no-link -fsanitize-coverage=no-prune "
-           "-fno-sanitize-coverage=indirect-calls";
-  case Sanitize::NoComparisons:
-    return "-fno-sanitize-coverage=trace-cmp";
-  case Sanitize::Preemption:
-    return "-fsanitize-coverage=bb,no-prune,trace-pc-guard";
-  case Sanitize::LibFuzzer:
-    return "-fsanitize=fuzzer";
-  case Sanitize::StopAtFirst:
-    return "-fno-sanitize-recover=all";
-  }
-  llvm_unreachable("unknown purpose");
-}
-
-std::vector<std::string> sanitizerFlags(ArrayRef<Sanitize> Purposes,
+std::vector<std::string> sanitizerFlags(ArrayRef<StringRef> Purposes,
                                         std::vector<std::string> Flags) {
-  for (const Sanitize Purpose : Purposes)
-    for (const StringRef Flag : split(flagsFor(Purpose), " "))
+  for (const StringRef Purpose : Purposes)
+    for (const StringRef Flag : split(Purpose, " "))
       Flags.push_back(Flag.str());
   return Flags;
 }

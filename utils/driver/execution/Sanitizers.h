@@ -19,26 +19,51 @@
 
 namespace transver {
 
-/// What a build is instrumented for.
-enum class Sanitize {
-  Addresses,
-  AddressesAndContinue,
-  Initialization, ///< Of an unmodified program; see memorySanitizerFlags().
-  Overflow,       ///< Reports signed overflow, and continues.
-  Usual,          ///< What a user would choose, for reproducers.
-  TrapIndices,    ///< Array indices and shift amounts, without a runtime.
-  Library,        ///< What runtime/fuzz/library needs for any property.
-  Coverage,       ///< For libFuzzer.
-  AllBlocks,      ///< Coverage, precise enough to count lines.
-  NoComparisons,  ///< Makes Coverage cheaper.
-  Preemption,     ///< A callback in each block, for runtime/explore/threads.c.
-  LibFuzzer,      ///< For the linker.
-  StopAtFirst,    ///< Modifies the preceding flags.
+/// The flags for each thing that a build is instrumented for.
+struct Sanitize {
+  using Flags = llvm::StringRef; ///< Separated by spaces.
+  static constexpr Flags Addresses = "-fsanitize=address";
+  static constexpr Flags AddressesAndContinue =
+      "-fsanitize=address -fsanitize-recover=address";
+  /// For an unmodified program; see memorySanitizerFlags().
+  static constexpr Flags Initialization = "-fsanitize=memory";
+  /// Reports signed overflow, and continues.
+  static constexpr Flags Overflow =
+      "-fsanitize=signed-integer-overflow "
+      "-fsanitize-recover=signed-integer-overflow";
+  /// What a user would choose, for reproducers.
+  static constexpr Flags Usual = "-fsanitize=address,undefined";
+  /// Array indices and shift amounts, without a runtime.
+  static constexpr Flags TrapIndices =
+      "-fsanitize=array-bounds,shift-exponent "
+      "-fsanitize-trap=array-bounds,shift-exponent";
+  /// What runtime/fuzz/library needs for any property.
+  static constexpr Flags Library =
+      "-fno-sanitize=all -fsanitize=address,array-bounds,"
+      "integer-divide-by-zero,shift,unreachable "
+      "-fsanitize-address-use-after-return=never -fsanitize-recover=address "
+      "-fno-sanitize-recover=array-bounds,integer-divide-by-zero";
+  /// For libFuzzer.
+  static constexpr Flags Coverage = "-fsanitize=fuzzer-no-link";
+  /// Coverage, precise enough to count lines.
+  static constexpr Flags AllBlocks =
+      "-fsanitize=fuzzer-no-link -fsanitize-coverage=no-prune "
+      "-fno-sanitize-coverage=indirect-calls";
+  /// Makes Coverage cheaper.
+  static constexpr Flags NoComparisons = "-fno-sanitize-coverage=trace-cmp";
+  /// A callback in each block, for runtime/explore/threads.c.
+  static constexpr Flags Preemption =
+      "-fsanitize-coverage=bb,no-prune,trace-pc-guard";
+  /// For the linker.
+  static constexpr Flags LibFuzzer = "-fsanitize=fuzzer";
+  /// Modifies the preceding flags.
+  static constexpr Flags StopAtFirst = "-fno-sanitize-recover=all";
 };
 
-/// Returns \p Flags, followed by those for \p Purposes.
-std::vector<std::string> sanitizerFlags(llvm::ArrayRef<Sanitize> Purposes,
-                                        std::vector<std::string> Flags = {});
+/// Returns \p Flags, followed by the words of \p Purposes.
+std::vector<std::string>
+sanitizerFlags(llvm::ArrayRef<Sanitize::Flags> Purposes,
+               std::vector<std::string> Flags = {});
 
 /// Returns the check of UndefinedBehaviorSanitizer that reports \p Fault.
 llvm::StringRef checkOfFault(llvm::StringRef Fault);
