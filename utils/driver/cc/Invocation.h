@@ -17,9 +17,8 @@
 namespace transver {
 
 struct Invocation {
-  bool HasInput =
-      /// If false, Clang only prints information (`--version`) or fails.
-      false;
+  /// If false, Clang only prints information (`--version`) or fails.
+  bool HasInput = false;
   /// The code is for this machine and its C library.
   bool IsHosted = false;
   bool IsConfigureProbe = false; ///< An input is Autoconf's `conftest.c`.

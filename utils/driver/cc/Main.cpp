@@ -12,20 +12,20 @@
 
 #include "driver/cc/Invocation.h"
 #include "driver/cc/MonitorNeeds.h"
-#include "driver/cc/PlainUnits.h"
 #include "driver/cc/Sharing.h"
 #include "driver/execution/HangDetector.h"
 #include "driver/support/Arguments.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/Twine.h"
+#include "llvm/Object/ObjectFile.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Program.h"
 #include "llvm/Support/WithColor.h"
 #include "llvm/Support/raw_ostream.h"
 #include <cerrno>
-#include <csignal>
 #include <cstdlib>
 #include <cstring>
 #include <unistd.h>
@@ -182,6 +182,28 @@ void addSanitizers(std::vector<std::string> &Command, const MonitorNeeds &Needs,
     Bind("__lsan_default_options", "leak_options");
 }
 
+/// With --on-error=plain, a unit that cannot be transformed is compiled unchanged.
+/// Its object file notes `UNIT: REASON` in the section `.transver.plain`. The linker
+/// concatenates these sections, so the binary \p File lists its unchecked units even
+/// after incremental builds.
+void warnAboutPlainUnits(StringRef File) {
+  const auto Object =
+      expectedToOptional(object::ObjectFile::createObjectFile(File));
+  if (!Object)
+    return;
+  SetVector<StringRef> Notes;
+  for (const object::SectionRef &Section : Object->getBinary()->sections()) {
+    const auto Name = expectedToOptional(Section.getName()),
+               Text = expectedToOptional(Section.getContents());
+    if (Name && Text && *Name == ".transver.plain")
+      for (const StringRef Note : splitNonEmpty(*Text, '\0'))
+        Notes.insert(Note);
+  }
+  for (const StringRef Note : Notes)
+    WithColor::warning(errs(), "transver-cc")
+        << "compiled without instrumentation: " << Note << '\n';
+}
+
 void printUsage() {
   outs()
       << R"(usage: transver-cc --property NAME [OPTION]... [CLANG ARGUMENT]...
@@ -296,9 +318,7 @@ int main(int Count, const char **Argv) {
     if (Status < 0)
       return fail("cannot run '" + Program + "': " + Message);
     if (Status == 0)
-      for (const std::string &Unit : plainUnits(Invoked.Output))
-        WithColor::warning(errs(), "transver-cc")
-            << "compiled without instrumentation: " << Unit << '\n';
+      warnAboutPlainUnits(Invoked.Output);
     return Status;
   }
   std::vector<char *> Arguments;
