@@ -14,10 +14,8 @@ namespace {
 
 /// Calls \p Do for each line of \p Text outside system headers.
 void forOwnLines(StringRef Text, function_ref<void(StringRef)> Do) {
-  SmallVector<StringRef, 0> Lines;
-  Text.split(Lines, '\n');
   bool InHeader = false;
-  for (StringRef Line : Lines) {
+  for (StringRef Line : split(Text, '\n')) {
     if (const std::optional<LineMarker> Marker = parseLineMarker(Line))
       InHeader = Marker->IsSystemHeader;
     else if (!InHeader)

@@ -5,7 +5,7 @@
 #include "automaton/Liveness.h"
 #include "driver/program/Inspect.h"
 #include "driver/support/Clang.h"
-#include "driver/support/Limits.h"
+#include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -52,6 +52,31 @@ bool transformAgain(const ProgramOptions &Source, const InstrumentedProgram &P,
   PluginArgs.push_back(("output=" + Output).str());
   PluginArgs.insert(PluginArgs.end(), More.begin(), More.end());
   return Source.withoutWarnings().runPlugin(PluginArgs) == 0;
+}
+
+std::vector<std::string> transformParts(const ProgramOptions &Source,
+                                        const InstrumentedProgram &P,
+                                        ArrayRef<std::string> More,
+                                        StringRef Output) {
+  std::vector<std::string> Parts, Others, Files;
+  for (StringRef Arg : P.PluginArgs)
+    if (Arg.consume_front("property="))
+      for (const std::string &Part : partsOfProperty(Arg))
+        Parts.push_back("property=" + Part);
+    else
+      (Arg.substr(0, 10) == "automaton=" ? Parts : Others).push_back(Arg.str());
+  if (Parts.size() < 2)
+    return {};
+  append_range(Others, More);
+  for (const std::string &Part : Parts) {
+    Files.push_back(
+        (Output.drop_back(2) + "-" + Twine(Files.size()) + ".c").str());
+    std::vector<std::string> PluginArgs = {Part, "output=" + Files.back()};
+    append_range(PluginArgs, Others);
+    if (Source.withoutWarnings().runPlugin(PluginArgs) != 0)
+      return {};
+  }
+  return Files;
 }
 
 int prepare(const ProgramOptions &Source, bool MallocMayFail,
@@ -153,8 +178,7 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
       T.Property.ChecksLiveness &&
       automatonForFault("signed-integer-overflow", P).empty() &&
       !definesOverflow(T.Flags);
-  T.Property.HasCandidates = any_of(
-      P.PluginArgs, [](StringRef W) { return W.consume_front("candidate="); });
+  T.Property.HasCandidates = Has("candidate=");
   T.Property.MustTerminate =
       T.Property.ChecksLiveness ||
       any_of(P.Report.Automata, [](const reported::Automaton &A) {

@@ -59,6 +59,7 @@ bool transformAgain(const ProgramOptions &Source, const InstrumentedProgram &P,
 /// Writes a separate instrumented program for each subproperty and each
 /// automaton file of \p P, next to the file \p Output, and returns their paths.
 /// Returns an empty list if there would be only one program, or on error.
+/// Some engines check the parts in a fraction of the time that the whole takes.
 std::vector<std::string> transformParts(const ProgramOptions &Source,
                                         const InstrumentedProgram &P,
                                         llvm::ArrayRef<std::string> More,

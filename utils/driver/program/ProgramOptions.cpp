@@ -2,9 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/program/ProgramOptions.h"
-#include "driver/execution/Samples.h"
 #include "driver/support/Clang.h"
-#include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Terminal.h"
 #include "llvm/ADT/STLExtras.h"
