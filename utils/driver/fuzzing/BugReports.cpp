@@ -2,11 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/fuzzing/BugReports.h"
-#include "driver/execution/ProgramInputs.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
-#include "driver/support/Paths.h"
 #include "shared/OwnFiles.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"

@@ -240,19 +240,20 @@ private:
   /// Returns the kinds of faults (runtime/fuzz/core/faults.def) that may
   /// violate a requested property. No time is spent on the others.
   std::string requestedFaults() const {
-    static constexpr std::pair<const char *, const char *> Kinds[] = {
-#define FAULT(KIND, NAME, REPORTS) {NAME, REPORTS},
+    static constexpr std::pair<FaultKind, const char *> Kinds[] = {
+#define FAULT(KIND, NAME, REPORTS) {KIND##Fault, REPORTS},
 #include "runtime/fuzz/core/faults.def"
     };
-    std::string Requested =
-        Checks.Everywhere.empty() ? "automaton" : "automaton arithmetic";
-    if (Options.IsRequested("termination"))
-      Requested += " hang stack";
-    for (const auto &[Kind, Faults] : Kinds)
-      if (any_of(splitNonEmpty(Faults, ' '),
+    std::vector<StringRef> Requested;
+    for (const auto &[Kind, Reports] : Kinds)
+      if (Kind == AutomatonFault ||
+          (Kind == ArithmeticFault && !Checks.Everywhere.empty()) ||
+          ((Kind == HangFault || Kind == StackFault) &&
+           Options.IsRequested("termination")) ||
+          any_of(splitNonEmpty(Reports, ' '),
                  [&](StringRef Fault) { return isRequested(Fault); }))
-        (Requested += ' ') += Kind;
-    return Requested;
+        Requested.push_back(FaultNames[Kind]);
+    return join(Requested, " ");
   }
 
   std::pair<ProcessStatus, std::string>

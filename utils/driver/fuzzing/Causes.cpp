@@ -1,13 +1,19 @@
 //===- Causes.cpp - Grouping faults by their cause ------------------------===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// Faults of one kind are one bug if they are on the same line, if one execution shows
+// both in one function, or if they follow the same free(), failed allocation, extreme
+// argument or derived object. That is a guess, so a bug keeps the stacks of the others.
+//
+//===----------------------------------------------------------------------===//
 
-#include "driver/fuzzing/Causes.h"
+#include "driver/fuzzing/Triage.h"
 
 using namespace llvm;
 
 namespace transver {
 
-int rankOf(const FaultCandidate &C) {
+int Triage::rankOf(const FaultCandidate &C) {
   return 8 * C.Doubt.empty() + 4 * !C.Entry.empty() +
          2 * C.FailedAllocation.empty() + C.ExtremeArgument.empty();
 }
@@ -61,7 +67,7 @@ static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
           Agree(A.Trigger.Derivation, B.Trigger.Derivation));
 }
 
-std::vector<LibraryBug> groupByCause(std::vector<LibraryBug> Faults) {
+std::vector<LibraryBug> Triage::groupByCause(std::vector<LibraryBug> Faults) {
   std::vector<LibraryBug> Bugs;
   llvm::sort(Faults, [](const LibraryBug &A, const LibraryBug &B) {
     return std::tuple(!A.IsAnnounced, -rankOf(A.Trigger),

@@ -4,7 +4,6 @@
 #include "driver/fuzzing/CodeUnderTest.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/project/SourceScan.h"
-#include "driver/support/CompileCache.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Target.h"

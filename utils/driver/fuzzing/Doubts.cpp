@@ -16,7 +16,6 @@
 
 #include "driver/fuzzing/Triage.h"
 #include "driver/program/SourceCache.h"
-#include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "harness/api/Names.h"

@@ -35,10 +35,6 @@ Error buildError(const Twine &Text) {
   return createStringError(inconvertibleErrorCode(), Text);
 }
 
-std::string firstErrorIn(StringRef Log) {
-  return Log.split("error: ").second.split('\n').first.str();
-}
-
 /// The external symbols of some object files.
 struct SymbolTable {
   StringSet<> Defined, Undefined;

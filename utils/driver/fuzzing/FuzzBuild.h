@@ -117,6 +117,11 @@ private:
   bool HasUndefinedSymbols = false;
 };
 
+/// Returns the text of the first error in a compiler's \p Log.
+inline std::string firstErrorIn(llvm::StringRef Log) {
+  return Log.split("error: ").second.split('\n').first.str();
+}
+
 /// Returns the flags that extend the check of indices to a struct's last array.
 std::vector<std::string> strictArrayFlags(const Library &L);
 

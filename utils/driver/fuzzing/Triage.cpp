@@ -4,14 +4,11 @@
 #include "driver/fuzzing/Triage.h"
 #include "driver/execution/SanitizerLog.h"
 #include "driver/execution/Sanitizers.h"
-#include "driver/fuzzing/Causes.h"
 #include "driver/support/Limits.h"
-#include "driver/support/StringUtils.h"
 #include "harness/api/Names.h"
 #include "shared/Wildcards.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"
-#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -122,12 +119,9 @@ Triage::runReproducer(const FaultCandidate &Candidate,
       consumeError(std::move(E));
       return {};
     }
-    Problems.insert("the reproducer for " + lastCallOf(Candidate) +
-                    " does not compile: " +
-                    StringRef(toString(std::move(E)))
-                        .split("error: ")
-                        .second.split('\n')
-                        .first.str());
+    Problems.insert(
+        "the reproducer for " + lastCallOf(Candidate) +
+        " does not compile: " + firstErrorIn(toString(std::move(E))));
     return {};
   }
   // A limit on resident memory starts a thread, which the hang detector would

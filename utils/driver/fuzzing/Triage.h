@@ -3,7 +3,7 @@
 //
 // A candidate counts only if its reproducer fails in a fresh process, in the
 // project's code. Doubts.cpp then decides between an error and a warning, and
-// Causes.h merges duplicates.
+// Causes.cpp merges duplicates.
 //
 //===----------------------------------------------------------------------===//
 
@@ -92,6 +92,13 @@ private:
   void judge(std::vector<LibraryBug> &Found);
   void compareWithOwnBuild(LibraryBug &Bug);
   void compareWithBase(std::vector<LibraryBug> &Found);
+
+  // Causes.cpp.
+  /// Orders the triggers of a fault by how convincing they are.
+  static int rankOf(const FaultCandidate &C);
+  /// Returns the most convincing of \p Faults for each cause: the certain ones first,
+  /// ordered by location. A fault that is announced always stays.
+  static std::vector<LibraryBug> groupByCause(std::vector<LibraryBug> Faults);
 
   struct Site {
     unsigned Failures = 0; ///< The reproducers that showed nothing.
