@@ -44,10 +44,6 @@ bool isEditedDuringRun(const CheckedFunction &F) {
   });
 }
 
-std::string describeProgress(size_t Done, size_t Of) {
-  return utostr(Done) + " of " + utostr(Of) + " functions";
-}
-
 TargetResult unknownResult(UnknownReason Why, const Remark &Note) {
   TargetResult Result;
   Result.setUnknown(Why, Note);
@@ -229,9 +225,9 @@ bool FunctionChecker::run(MutableArrayRef<CheckedFunction> All) {
   const unsigned Jobs = Request.Jobs.value_or(std::max(1u, Request.jobs() / 2));
   inParallel(Open.size(), Jobs, [&](size_t I) {
     CheckedFunction &F = *std::get<CheckedFunction *>(Open[I]);
-    const Activity Shown(F.Name + " (" + describeProgress(I + 1, Open.size()) +
-                             ")",
-                         "portfolio");
+    const Activity Shown(
+        formatv("{0} ({1} of {2} functions)", F.Name, I + 1, Open.size()),
+        "portfolio");
     const ReachedCode Code = isOver(End) ? ReachedCode() : Linked.reachedBy(F);
     F.Others = Code.Others;
     TargetResult New =

@@ -4,11 +4,10 @@
 #include "driver/functions/Functions.h"
 #include "driver/functions/Changed.h"
 #include "driver/functions/Fuzz.h"
+#include "driver/functions/Loops.h"
 #include "driver/functions/Staged.h"
 #include "driver/functions/Work.h"
-#include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"
-#include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
@@ -19,6 +18,18 @@
 using namespace llvm;
 
 namespace transver {
+
+bool runFunctionEngines(FunctionQuery &Query,
+                        ArrayRef<FunctionEngine *> Engines) {
+  for (FunctionEngine *Run : Engines)
+    if (!Run(Query))
+      return false;
+  for (CheckedFunction &F : Query.All)
+    concludeLoops(Query.Request, F);
+  return true;
+}
+
+int statusOfFailure() { return stopSignal() ? 128 + stopSignal() : IsError; }
 
 /// Warns about suppression comments that had no effect in the proved \p F.
 static void warnUnusedSuppressions(const CheckedFunction &F) {

@@ -7,7 +7,6 @@
 #include "driver/fuzzing/BugReports.h"
 #include "driver/report/LoopReport.h"
 #include "driver/support/Defaults.h"
-#include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"

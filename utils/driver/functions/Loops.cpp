@@ -8,7 +8,6 @@
 #include "driver/project/SameProgram.h"
 #include "driver/report/LoopReport.h"
 #include "driver/support/Clang.h"
-#include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
@@ -25,7 +24,6 @@ static bool allowsLoopProver(const CheckRequest &Request) {
   return Request.PluginArgs.empty() && Request.Models.empty() &&
          !Request.InputSize && Request.Hints.empty() &&
          Request.Output.Witnesses.empty() &&
-
          EngineSelection(Request).hasLoopProver();
 }
 

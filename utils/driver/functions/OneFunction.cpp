@@ -12,11 +12,8 @@
 #include "driver/report/LoopReport.h"
 #include "driver/report/Text.h"
 #include "driver/support/CompileCommands.h"
-#include "driver/support/Limits.h"
-#include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/Path.h"
 
 using namespace llvm;
 

@@ -7,6 +7,7 @@
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Status.h"
+#include "driver/support/StringUtils.h"
 #include "driver/support/Terminal.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -116,9 +117,8 @@ bool runJobArray(StringRef Dir, ArrayRef<std::string> Units, unsigned AtOnce,
       (void)sys::fs::remove(logOfWork(Work));
     return reportFailure("cannot submit the job array: " + Submission.Errors);
   }
-  errs() << "transver: submitted " << Units.size()
-         << (Units.size() == 1 ? " unit" : " units") << " as Slurm job " << Job
-         << '\n';
+  errs() << "transver: submitted " << countOf(Units.size(), "unit")
+         << " as Slurm job " << Job << '\n';
   constexpr unsigned MaxFailures = 20;
   unsigned Failures = 0;
   std::unique_ptr<Activity> Shown;

@@ -2,14 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/functions/Work.h"
-#include "driver/execution/ProgramInputs.h"
 #include "driver/functions/Fuzz.h"
 #include "driver/functions/Linkage.h"
 #include "driver/functions/Slurm.h"
 #include "driver/support/Clang.h"
-#include "driver/support/CompileCommands.h"
 #include "driver/support/Files.h"
-#include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/ADT/SmallString.h"
@@ -18,7 +15,6 @@
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
-#include <thread>
 
 using namespace llvm;
 
