@@ -11,7 +11,6 @@
 #include "driver/check/Validate.h"
 #include "driver/commands/Commands.h"
 #include "driver/functions/Functions.h"
-#include "driver/functions/Fuzz.h"
 #include "driver/functions/Loops.h"
 #include "driver/functions/OneFunction.h"
 #include "driver/functions/Staged.h"

@@ -24,6 +24,11 @@ extern const CommandInfo AutomataCommand;
 /// reporting an invalid value.
 bool parseRequest(const CommandInfo &Command, Arguments &Args);
 
+/// Reports an error and returns false if an option in \p Args names an output
+/// that must not be replaced (shared/OwnFiles.h). Outputs whose names depend on
+/// the results are checked when they are written.
+bool protectUsersFiles(const Arguments &Args);
+
 /// Implements WorkerCommand (functions/FunctionChecker.h).
 int runWorker(llvm::StringRef RequestFile, llvm::StringRef ResultFile);
 

@@ -25,9 +25,7 @@ static std::vector<std::string> valuesOf(const OptionInfo &Option) {
     return Names;
   }
   std::vector<std::string> Values;
-  SmallVector<StringRef, 8> Parts;
-  StringRef(Option.Value).split(Parts, '|');
-  for (StringRef Part : Parts)
+  for (StringRef Part : split(Option.Value, '|'))
     if (StringRef Arg = Part.take_until([](char C) { return C == '['; });
         none_of(Arg, [](char C) { return C >= 'A' && C <= 'Z'; }))
       Values.push_back(Arg.str());
@@ -44,7 +42,7 @@ void complete(ArrayRef<const char *> Argv, CommandList Commands) {
       Before.push_back(Arg);
     Begun = Arg == "=" ? "" : Arg;
   }
-  if (Argv.empty() || Before.empty())
+  if (Before.empty())
     return;
   if (Argv.back() != StringRef("="))
     Before.pop_back();

@@ -12,7 +12,6 @@
 #include "driver/commands/Commands.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
-#include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Process.h"
 #include "llvm/ADT/StringExtras.h"
@@ -56,15 +55,6 @@ bool findByEva(const Arguments &Args, const TemporaryDirectory &Dir,
   return true;
 }
 
-/// Returns all values of the option \p Name, in order.
-std::vector<std::string> valuesOf(const Arguments &Args, StringRef Name) {
-  std::vector<std::string> Values;
-  for (const auto &[Given, Value] : Args.Options)
-    if (Given == Name)
-      Values.push_back(Value);
-  return Values;
-}
-
 /// Prints a summary to standard error, as the condition may go to standard
 /// output.
 void reportResult(const Findings &F) {
@@ -90,8 +80,8 @@ int condition(const Arguments &Args) {
     return 1;
 
   std::vector<std::string> Tests;
-  for (const std::string &Named : valuesOf(Args, "--tests"))
-    if (!findTestFiles(Named, Tests))
+  for (const auto &[Name, Value] : Args.Options)
+    if (Name == "--tests" && !findTestFiles(Value, Tests))
       return 1;
   if (From == "coverage" && !Args.has("--tests"))
     return fail("no tests specified; use --tests");
@@ -102,8 +92,7 @@ int condition(const Arguments &Args) {
   TemporaryDirectory Dir;
   if (!Dir.createOrReport())
     return 1;
-  Limits Within;
-  Within.Deadline = Args.deadline();
+  const Limits Within = {Args.deadline()};
   Findings Found;
   bool Good = From == "frama-c"
                   ? findByEva(Args, Dir, Within, Found)

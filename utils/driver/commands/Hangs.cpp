@@ -10,7 +10,6 @@
 #include "driver/execution/Diagnosis.h"
 #include "driver/execution/HangDetector.h"
 #include "driver/execution/Sandbox.h"
-#include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Status.h"
 #include "driver/support/Terminal.h"

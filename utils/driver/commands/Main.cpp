@@ -9,7 +9,6 @@
 
 #include "driver/commands/Commands.h"
 #include "driver/commands/Manual.h"
-#include "driver/commands/Protect.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/functions/FunctionChecker.h"
 #include "driver/portfolio/EngineSelection.h"

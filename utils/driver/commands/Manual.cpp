@@ -4,6 +4,7 @@
 #include "driver/commands/Manual.h"
 #include "driver/commands/Commands.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"
 
@@ -34,17 +35,7 @@ void printOptions(ArrayRef<OptionInfo> Options, raw_ostream &OS) {
   OS << ".El\n";
 }
 
-std::string synopsis(CommandList Commands) {
-  std::string Result;
-  raw_string_ostream OS(Result);
-  for (const CommandInfo *C : Commands)
-    OS << ".Nm\n.Cm " << C->Name << '\n' << text(C->Usage) << '\n';
-  return OS.str();
-}
-
-std::string commands(CommandList Commands) {
-  std::string Result;
-  raw_string_ostream OS(Result);
+void printCommandSections(CommandList Commands, raw_ostream &OS) {
   const std::vector<OptionInfo> Shared = optionsOf(ForWeaving);
   for (const CommandInfo *C : Commands) {
     std::vector<OptionInfo> Own = C->documentedOptions();
@@ -67,7 +58,6 @@ std::string commands(CommandList Commands) {
   }
   OS << ".Ss Options of the transformation\n";
   printOptions(Shared, OS);
-  return OS.str();
 }
 
 } // namespace
@@ -76,13 +66,12 @@ int printManual(StringRef Path, CommandList Commands) {
   auto Frame = MemoryBuffer::getFile(Path);
   if (!Frame)
     return fail("cannot read '" + Path + "': " + Frame.getError().message());
-  SmallVector<StringRef, 0> Lines;
-  (*Frame)->getBuffer().rtrim().split(Lines, '\n');
-  for (StringRef Line : Lines) {
+  for (StringRef Line : split((*Frame)->getBuffer().rtrim(), '\n')) {
     if (Line == "@SYNOPSIS@")
-      outs() << synopsis(Commands);
+      for (const CommandInfo *C : Commands)
+        outs() << ".Nm\n.Cm " << C->Name << '\n' << text(C->Usage) << '\n';
     else if (Line == "@COMMANDS@")
-      outs() << commands(Commands);
+      printCommandSections(Commands, outs());
     else if (Line == "@CC@")
       printOptions(optionsOf(ForCC), outs());
     else

@@ -1,7 +1,7 @@
 //===- Protect.cpp - Keeping outputs off the user's files -----------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "driver/commands/Protect.h"
+#include "driver/commands/Commands.h"
 #include "driver/project/Project.h"
 #include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"

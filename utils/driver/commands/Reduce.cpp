@@ -4,7 +4,6 @@
 #include "driver/commands/Commands.h"
 #include "driver/program/ExcludedExecutions.h"
 #include "driver/support/Clang.h"
-#include "driver/support/Property.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/Path.h"
 
@@ -28,8 +27,7 @@ static int reduce(const Arguments &Args) {
     Output =
         (File == "-" ? "stdin" : sys::path::stem(File).str()) + ".residual.c";
   std::vector<std::string> PluginArgs = {"output=" + Output};
-  PluginArgs.insert(PluginArgs.end(), Args.PluginArgs.begin(),
-                    Args.PluginArgs.end());
+  append_range(PluginArgs, Args.PluginArgs);
 
   return runOnInput(Args, withDefaults(PluginArgs, OutputReader::User),
                     {"-fsyntax-only"});

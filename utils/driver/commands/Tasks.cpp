@@ -12,8 +12,8 @@
 #include "driver/program/TaskFile.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
+#include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
-#include "driver/support/Process.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "shared/OwnFiles.h"
@@ -21,18 +21,15 @@
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/Format.h"
+#include "llvm/Support/FileUtilities.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Regex.h"
 #include "llvm/Support/raw_ostream.h"
 #include <algorithm>
-#include <atomic>
-#include <csignal>
 #include <glob.h>
 #include <mutex>
 #include <set>
-#include <thread>
 #include <unistd.h>
 
 using namespace llvm;
@@ -152,14 +149,10 @@ public:
   Runner(const Arguments &Args, std::string Output,
          const TemporaryDirectory &Dir)
       : Args(Args), Output(std::move(Output)), Dir(Dir) {
-    auto Give = [&](StringRef Name) {
-      if (Args.has(Name))
-        Given.insert(Given.end(), {Name.str(), Args.get(Name).str()});
-    };
-
     for (StringRef Name : {ProfileOption.Name, AvoidOption.Name,
                            InputSizeOption.Name, BoundsOption.Name, "--clang"})
-      Give(Name);
+      if (Args.has(Name))
+        Given.insert(Given.end(), {Name.str(), Args.get(Name).str()});
     for (const auto &[Name, Value] : Args.Options)
       if (Name == ModelsOption.Name)
         Given.insert(Given.end(), {Name, Value});
@@ -174,8 +167,8 @@ public:
     Made += '\n';
   }
 
-  /// Transforms one task. Sets \p Reason on failure.
-  Outcome run(const Job &J, unsigned Slot, std::string &Reason) {
+  /// Transforms the task \p J, the only one with this \p Number. Sets \p Reason on failure.
+  Outcome run(const Job &J, size_t Number, std::string &Reason) {
     SmallString<256> Base(Output);
     sys::path::append(Base, J.Name);
     const std::string Program = (Base + ".c").str(),
@@ -196,8 +189,9 @@ public:
       Reason = "cannot create the directory: " + Error.message();
       return Outcome::Failed;
     }
-    std::string Report = Dir.file("report" + std::to_string(Slot));
-    std::string Log = Dir.file("log" + std::to_string(Slot));
+    const std::string Report = Dir.file("report" + utostr(Number)),
+                      Log = Dir.file("log" + utostr(Number));
+    const FileRemover RemovesReport(Report), RemovesLog(Log);
     std::vector<std::string> Command = {DriverPath,
                                         "transform",
                                         "--form=preprocessed",
@@ -213,11 +207,8 @@ public:
     Command.insert(Command.end(), {Input, "--"});
     if (J.Task.Is32)
       Command.push_back("-m32");
-    Command.insert(Command.end(), Args.ClangFlags.begin(),
-                   Args.ClangFlags.end());
-    ProcessStatus E =
-        runProcess(Command, "", Log,
-                   {Clock::now() + std::chrono::minutes(30), 0, nullptr});
+    append_range(Command, Args.ClangFlags);
+    const ProcessStatus E = runProcess(Command, "", Log, {after(30 * 60)});
     if (!E.exitedWith(0)) {
       Reason = firstError(readTrustedFile(Log), E);
       return Outcome::Failed;
@@ -234,8 +225,7 @@ private:
   /// Returns true if the existing task file \p Task was generated with the same
   /// options as those of this run.
   bool wasMadeAlike(const std::string &Task) const {
-    auto Buffer = MemoryBuffer::getFile(Task);
-    return Buffer && (*Buffer)->getBuffer().take_front(Made.size()) == Made;
+    return StringRef(readTrustedFile(Task)).consume_front(Made);
   }
 
   static std::string firstError(StringRef Log, const ProcessStatus &E) {
@@ -334,28 +324,20 @@ int tasks(const Arguments &Args) {
   Runner Run(Args, Output, Dir);
   Progress Bar(Jobs.size());
   std::mutex Lock;
-  std::atomic<size_t> Next(0);
   size_t Count[3] = {0, 0, 0}, Done = 0;
-  std::vector<std::thread> Threads;
-  for (unsigned Slot = 0; Slot < std::min<size_t>(Args.jobs(), Jobs.size());
-       ++Slot)
-    Threads.emplace_back([&, Slot] {
-      for (size_t I = Next++; I < Jobs.size() && !stopSignal(); I = Next++) {
-        std::string Reason;
-        Outcome O = Run.run(Jobs[I], Slot, Reason);
-        if (stopSignal())
-          return;
-        std::lock_guard<std::mutex> Held(Lock);
-        ++Count[static_cast<unsigned>(O)];
-        if (O == Outcome::Failed) {
-          Bar.clear();
-          errs() << Jobs[I].Task.Path << ": " << Reason << '\n';
-        }
-        Bar.show(++Done);
-      }
-    });
-  for (std::thread &Thread : Threads)
-    Thread.join();
+  inParallel(Jobs.size(), Args.jobs(), [&](size_t I) {
+    std::string Reason;
+    const Outcome O = Run.run(Jobs[I], I, Reason);
+    if (stopSignal())
+      return;
+    const std::lock_guard<std::mutex> Held(Lock);
+    ++Count[static_cast<unsigned>(O)];
+    if (O == Outcome::Failed) {
+      Bar.clear();
+      errs() << Jobs[I].Task.Path << ": " << Reason << '\n';
+    }
+    Bar.show(++Done);
+  });
   Bar.clear();
   if (int Signal = stopSignal())
     return 128 + Signal;

@@ -3,9 +3,7 @@
 
 #include "driver/check/PluginOptions.h"
 #include "driver/commands/Commands.h"
-#include "driver/program/ExcludedExecutions.h"
 #include "driver/support/Clang.h"
-#include "driver/support/Property.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/Path.h"
 
