@@ -10,7 +10,6 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/SourceMgr.h"
-#include <optional>
 
 using namespace llvm;
 
@@ -31,10 +30,8 @@ void addConjuncts(StringRef Text, std::vector<StringRef> &Into,
   for (size_t At = 0; At < Text.size(); ++At) {
     char C = Text[At];
     // Do not split an expression that contains a string or character literal.
-    if (C == '\'' || C == '"') {
-      Into.push_back(Text);
-      return;
-    }
+    if (C == '\'' || C == '"')
+      return Into.push_back(Text);
     Depth += C == '(' || C == '[';
     Depth -= C == ')' || C == ']';
     if (Depth == 0 && At + 1 < Text.size())
@@ -42,14 +39,11 @@ void addConjuncts(StringRef Text, std::vector<StringRef> &Into,
     StringRef Two = Text.substr(At, 2);
     if (Depth)
       continue;
+    // These operators have lower precedence than `&&`, so Text is no conjunction.
     if (Two == "||" || C == '?' || C == ',' ||
         (C == '=' && Two != "==" &&
-         (!At || !StringRef("=!<>").contains(Text[At - 1])))) {
-      // This operator has lower precedence than `&&`, so Text is not a
-      // conjunction.
-      Into.push_back(Text);
-      return;
-    }
+         (!At || !StringRef("=!<>").contains(Text[At - 1]))))
+      return Into.push_back(Text);
     if (Two == "&&") {
       Parts.push_back(Text.substr(Begin, At - Begin));
       Begin = ++At + 1;
@@ -57,10 +51,8 @@ void addConjuncts(StringRef Text, std::vector<StringRef> &Into,
   }
   if (Encloses)
     return addConjuncts(Text.drop_front().drop_back(), Into, Levels);
-  if (Parts.empty()) {
-    Into.push_back(Text);
-    return;
-  }
+  if (Parts.empty())
+    return Into.push_back(Text);
   for (StringRef Part : Parts)
     addConjuncts(Part, Into, Levels);
   addConjuncts(Text.substr(Begin), Into, Levels);

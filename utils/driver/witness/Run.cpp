@@ -7,9 +7,10 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/support/Files.h"
+#include "driver/support/StringUtils.h"
 #include "driver/witness/Formats.h"
 #include "driver/witness/UserText.h"
-#include "shared/Documents.h"
 #include "llvm/ADT/StringExtras.h"
 #include <map>
 #include <set>
@@ -122,21 +123,15 @@ void addBranches(StringRef Trace, bool IsEndless, const UserText &User,
   // precede the repeating cycle.
   std::optional<std::pair<size_t, size_t>> Stem;
   for (StringRef Text : split(Trace, '\n')) {
-    const auto Parsed = expectedToOptional(parseJSON(Text));
-    const json::Object *Step = Parsed ? Parsed->getAsObject() : nullptr;
-    const auto TextOf = [&](StringRef Key) {
-      return Step && Step->getString(Key) ? *Step->getString(Key) : "";
-    };
-    const auto NumberOf = [&](StringRef Key) -> unsigned {
-      return Step->getInteger(Key) ? *Step->getInteger(Key) : 0;
-    };
-    const StringRef Kind = TextOf("kind");
+    const json::Object Step = parseObject(Text);
+    const std::string Kind = textOf(Step, "kind");
     if (Kind == "left-out")
       return;
     Inputs += Kind == "input";
-    if (TextOf("file") != Run.Where.File)
+    if (textOf(Step, "file") != Run.Where.File)
       continue;
-    const unsigned Line = NumberOf("line"), Column = NumberOf("column");
+    const unsigned Line = numberOf(Step, "line"),
+                   Column = numberOf(Step, "column");
     if (Kind == "saved" && Line == Run.Where.Line && Column == Run.TraceColumn)
       Stem = {All.size(), Inputs};
     if (!isOneOf(Kind, {"holds", "fails", "idles"}))
@@ -145,7 +140,7 @@ void addBranches(StringRef Trace, bool IsEndless, const UserText &User,
     if (const SourceNode *N = User.branchAt({Run.Where.File, "", Line}, Column);
         N && !N->HasEffects && !hasEffects(N->Text) &&
         !(IsEndless && N->HasMacros))
-      All.push_back({{Run.Where.File, TextOf("function").str(), Line},
+      All.push_back({{Run.Where.File, textOf(Step, "function"), Line},
                      Column,
                      Inputs,
                      Kind == "holds",

@@ -3,7 +3,6 @@
 
 #include "driver/witness/UserText.h"
 #include "driver/support/CompileCache.h"
-#include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "llvm/ADT/StringExtras.h"

@@ -5,6 +5,7 @@
 #include "driver/witness/UserText.h"
 #include "transver/Config.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/RandomNumberGenerator.h"
 #include <set>
@@ -15,10 +16,7 @@ namespace transver {
 namespace {
 
 std::string quoted(StringRef Text) {
-  std::string Result;
-  raw_string_ostream OS(Result);
-  json::OStream(OS).value(Text); // JSON strings are valid YAML.
-  return OS.str();
+  return formatv("{0}", json::Value(Text)); // JSON strings are valid YAML.
 }
 
 std::string uuid() {
