@@ -39,11 +39,10 @@ public:
     case CK_LValueToRValue:
     case CK_NonAtomicToAtomic:
     case CK_AtomicToNonAtomic:
-      return true;
     case CK_BitCast:
       return true;
     default:
-      return refuse(E, "it is converted from a non-scalar value");
+      return refuse(E->getExprLoc(), "it is converted from a non-scalar value");
     }
   }
 
@@ -58,7 +57,8 @@ public:
     if (E->isIncrementDecrementOp() &&
         E->getSubExpr()->getType()->isBooleanType())
       return refuse(
-          E, "'++' and '--' on _Bool cannot be emulated with an integer type");
+          E->getExprLoc(),
+          "'++' and '--' on _Bool cannot be emulated with an integer type");
     return true;
   }
 
@@ -79,7 +79,8 @@ public:
                Right = Unit.rangeOf(*E->getRHS());
     if (!isa<DeclRefExpr>(L) || L->getType().isVolatileQualified() ||
         All.empty() || Left.empty() || Right.empty())
-      return refuse(E, "the left operand would be evaluated twice");
+      return refuse(E->getExprLoc(),
+                    "the left operand would be evaluated twice");
     const StringRef Operator = BinaryOperator::getOpcodeStr(
         BinaryOperator::getOpForCompoundAssignment(E->getOpcode()));
     Edits.push_back(
@@ -97,14 +98,14 @@ public:
 
   bool VisitAtomicTypeLoc(AtomicTypeLoc T) override {
     if (T.getType()->getAs<AtomicType>()->getValueType()->isBooleanType())
-      refuseAt(T.getBeginLoc(), "it is atomic");
+      refuse(T.getBeginLoc(), "it is atomic");
     return true;
   }
   bool VisitGenericSelectionExpr(GenericSelectionExpr *E) override {
     for (const auto Association : E->associations())
       if (!Association.getType().isNull() &&
           Association.getType()->isBooleanType())
-        return refuse(E, "it is used in a _Generic association");
+        return refuse(E->getExprLoc(), "it is used in a _Generic association");
     return true;
   }
 
@@ -120,19 +121,17 @@ private:
   bool wrap(const Expr *E) {
     TokenRange Range = Unit.rangeOf(*E);
     if (Range.empty())
-      return refuse(E, "a conversion to _Bool has no source tokens");
+      return refuse(E->getExprLoc(),
+                    "a conversion to _Bool has no source tokens");
     Edits.push_back({Range, c::quote("(($0) != 0)", c::tokens(Range))});
     return true;
   }
-  bool refuse(const Expr *E, const char *Message) {
-    refuseAt(E->getExprLoc(), Message);
+  bool refuse(SourceLocation Loc, const char *Message) {
+    if (!Reason) {
+      At = Loc;
+      Reason = Message;
+    }
     return true;
-  }
-  void refuseAt(SourceLocation Loc, const char *Message) {
-    if (Reason)
-      return;
-    At = Loc;
-    Reason = Message;
   }
 
   LoweredUnit &Unit;

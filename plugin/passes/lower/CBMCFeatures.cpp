@@ -16,6 +16,10 @@ struct FeatureFinder : Visitor, CBMCFeatures {
 
   bool VisitUnaryOperator(UnaryOperator *E) override {
     MovesBackward |= E->getType()->isPointerType() && E->isDecrementOp();
+    if (const auto *Element =
+            dyn_cast<ArraySubscriptExpr>(E->getSubExpr()->IgnoreParens()))
+      MovesBackward |=
+          E->getOpcode() == UO_AddrOf && mayBeNegative(Element->getIdx());
     return true;
   }
   bool VisitBinaryOperator(BinaryOperator *E) override {
@@ -24,14 +28,6 @@ struct FeatureFinder : Visitor, CBMCFeatures {
       MovesBackward |= E->getOpcode() == BO_Sub ||
                        E->getOpcode() == BO_SubAssign ||
                        mayBeNegative(E->getRHS());
-    return true;
-  }
-  bool VisitStmt(Stmt *S) override {
-    if (const auto *U = dyn_cast<UnaryOperator>(S);
-        U && U->getOpcode() == UO_AddrOf)
-      if (const auto *Element =
-              dyn_cast<ArraySubscriptExpr>(U->getSubExpr()->IgnoreParens()))
-        MovesBackward |= mayBeNegative(Element->getIdx());
     return true;
   }
   /// An unsigned offset such as `n - 1` is negative in effect if it wraps.

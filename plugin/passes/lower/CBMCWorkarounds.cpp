@@ -197,7 +197,7 @@ public:
   }
 
   bool VisitCallExpr(CallExpr *Call) override {
-    const FunctionDecl *F = Call->getDirectCallee(), *Body = nullptr;
+    const FunctionDecl *F = Call->getDirectCallee();
     if (F && F->getBuiltinID() == Builtin::BI__builtin_expect &&
         Call->getArg(1)->HasSideEffects(Context))
       Refused = "a side effect in the second argument of __builtin_expect";
@@ -212,7 +212,7 @@ public:
       hideZeros(*Call);
     // A function without a body never reads its variadic arguments, so they
     // need no explicit promotion.
-    if (F && !F->hasBody(Body))
+    if (F && !F->hasBody())
       return true;
     const QualType Callee = Call->getCallee()->getType()->getPointeeType();
     const auto *Typed =
@@ -221,17 +221,14 @@ public:
       return true;
     for (const Expr *Argument : llvm::drop_begin(
              Call->arguments(),
-             std::min(Typed ? Typed->getNumParams() : 0, Call->getNumArgs()))) {
-      const TokenRange Range = Tokens.rangeOf(Argument->getSourceRange());
-      if (!Argument->getType()->isArithmeticType() || Range.empty() ||
-          (Argument->IgnoreParenImpCasts()->getType() == Argument->getType() &&
-           !Argument->IgnoreParenImpCasts()->refersToBitField() &&
-           !mayBeBoolean(Argument)))
-        continue;
-      replace(Range,
-              c::quote("($0)($1)", typeName(Argument->getType(), Context),
-                       c::tokens(Range)));
-    }
+             std::min(Typed ? Typed->getNumParams() : 0, Call->getNumArgs())))
+      if (Argument->getType()->isArithmeticType() &&
+          (Argument->IgnoreParenImpCasts()->getType() != Argument->getType() ||
+           Argument->IgnoreParenImpCasts()->refersToBitField() ||
+           mayBeBoolean(Argument)))
+        replace(*Argument,
+                c::quote("($0)($1)", typeName(Argument->getType(), Context),
+                         tokensOf(*Argument)));
     return true;
   }
 
@@ -289,12 +286,14 @@ public:
   }
 
   bool VisitFunctionDecl(FunctionDecl *F) override {
-    if (F->doesThisDeclarationHaveABody() && jumpsBackOverObject(*F->getBody()))
+    if (!F->doesThisDeclarationHaveABody())
+      return true;
+    if (jumpsBackOverObject(*F->getBody()))
       Refused = "a jump back over the declaration of an addressed variable";
     for (const ParmVarDecl *P : F->parameters())
       if (const auto *Array =
               Context.getAsVariableArrayType(P->getOriginalType());
-          F->doesThisDeclarationHaveABody() && Array && Array->getSizeExpr() &&
+          Array && Array->getSizeExpr() &&
           Array->getSizeExpr()->HasSideEffects(Context))
         Refused = "a side effect in a parameter's array size";
     return true;
@@ -329,17 +328,14 @@ private:
   /// CBMC folds the condition, and so still propagates the zeros, whenever it
   /// knows the size.
   void hideZeros(const CallExpr &Call) {
-    const auto TypeOf = [&](unsigned I) {
-      return typeName(bare(Call.getArg(I)->getType(), Context), Context);
-    };
     rewrite(Call,
             c::quote("({ $0 $1; $2 $3; char *$4 = (char *)$5($1 = ($6), $3 = "
                      "($7)); if ((unsigned long)($1 | $3) < (unsigned long)($1 "
                      "| $3) >> 1) *$4 = 1; ($8)$4; })",
-                     TypeOf(0), "__transver_count", TypeOf(1),
-                     "__transver_size", "__transver_zeros",
-                     tokensOf(*Call.getCallee()), tokensOf(*Call.getArg(0)),
-                     tokensOf(*Call.getArg(1)),
+                     typeOf(*Call.getArg(0)), "__transver_count",
+                     typeOf(*Call.getArg(1)), "__transver_size",
+                     "__transver_zeros", tokensOf(*Call.getCallee()),
+                     tokensOf(*Call.getArg(0)), tokensOf(*Call.getArg(1)),
                      typeName(Call.getType(), Context)));
   }
   bool containsVAList(QualType T) const {
@@ -355,6 +351,9 @@ private:
     return E.EvaluateKnownConstInt(Context).getZExtValue();
   }
 
+  Code typeOf(const Expr &E) const {
+    return typeName(bare(E.getType(), Context), Context);
+  }
   Code tokensOf(const Expr &E) const {
     return c::tokens(Tokens.rangeOf(E.getSourceRange()));
   }
@@ -373,23 +372,18 @@ private:
       replace(E, std::move(New));
   }
   void castToOwnType(const Expr &E) {
-    rewrite(E,
-            c::quote("(($0)$1)", typeName(bare(E.getType(), Context), Context),
-                     tokensOf(E)));
+    rewrite(E, c::quote("(($0)$1)", typeOf(E), tokensOf(E)));
   }
   void foldInteger(const Expr &E) {
     if (Expr::EvalResult Value; E.EvaluateAsInt(Value, Context))
-      rewrite(E, c::quote("(($0)$1)",
-                          typeName(bare(E.getType(), Context), Context),
+      rewrite(E, c::quote("(($0)$1)", typeOf(E),
                           Value.Val.getInt().getZExtValue()));
   }
   /// Casts \p E, from which a type is inferred, to the type that it has in
   /// Clang.
   void stateType(const Expr &E) {
     if (E.getType()->isIntegerType() && !E.IgnoreParenImpCasts()->isLValue())
-      replace(E, c::quote("($0)($1)",
-                          typeName(bare(E.getType(), Context), Context),
-                          tokensOf(E)));
+      replace(E, c::quote("($0)($1)", typeOf(E), tokensOf(E)));
   }
   Code anyValue(QualType T) const {
     return c::quote("({ $0 __transver_any; __transver_any; })",
@@ -470,13 +464,12 @@ private:
 
   void havocIfOutOfRange(const CastExpr &E) {
     const Expr *Value = E.getSubExpr();
-    const TokenRange Range = Tokens.rangeOf(Value->getSourceRange());
     // A constant may stand where no statement expression is allowed.
-    if (Conversion C; !Range.empty() && !Value->isEvaluatable(Context) &&
+    if (Conversion C; !Value->isEvaluatable(Context) &&
                       getConversion(&E, Context, C) &&
                       Converted.insert(Value).second)
-      replace(Range,
-              convertOrHavoc(C, c::tokens(Range), anyValue(C.To), Context));
+      replace(*Value,
+              convertOrHavoc(C, tokensOf(*Value), anyValue(C.To), Context));
   }
 
   void spellAsGCC(const AtomicExpr &E) {
@@ -517,28 +510,24 @@ private:
   /// Expands a string literal that initializes a flexible array member, as in
   /// `{'c', "ab"}`, to a list of characters.
   void listCharacters(const InitListExpr &E) {
-    const auto *Record =
-        dyn_cast_or_null<RecordDecl>(E.getType()->getAsTagDecl());
+    const RecordDecl *Record = E.getType()->getAsRecordDecl();
     const auto *Text =
         Record && Record->hasFlexibleArrayMember() && E.getNumInits()
             ? dyn_cast_or_null<StringLiteral>(E.getInit(E.getNumInits() - 1))
             : nullptr;
-    const TokenRange Range =
-        Text ? Tokens.rangeOf(Text->getSourceRange()) : TokenRange();
-    if (Range.empty() || !Seen.insert(Text->getBeginLoc()).second)
+    if (!Text || !Seen.insert(Text->getBeginLoc()).second)
       return;
     Codes Each;
     for (unsigned I = 0; I < Text->getLength(); ++I)
       Each.push_back(Text->getCodeUnit(I));
     Each.push_back(0);
-    replace(Range, c::quote("{$0}", c::list(Each)));
+    replace(*Text, c::quote("{$0}", c::list(Each)));
   }
 
   /// Returns true if \p E initializes a mutex of a non-default kind, such as a
   /// recursive one.
   bool isNonDefaultMutex(const InitListExpr &E) const {
-    const auto *Record =
-        dyn_cast_or_null<RecordDecl>(E.getType()->getAsTagDecl());
+    const RecordDecl *Record = E.getType()->getAsRecordDecl();
     const TypedefNameDecl *Name =
         Record ? Record->getTypedefNameForAnonDecl() : nullptr;
     // Skip a program whose threads were sequentialized (translated to
@@ -602,22 +591,18 @@ private:
   }
 
   /// Returns true if \p S loads anything other than a scalar variable.
-  static bool readsObjects(const Stmt *S) {
-    if (const auto *Cast = dyn_cast<ImplicitCastExpr>(S))
-      if (Cast->getCastKind() == CK_LValueToRValue &&
-          !(isa<DeclRefExpr>(Cast->getSubExpr()->IgnoreParens()) &&
-            Cast->getType()->isScalarType()))
-        return true;
-    return llvm::any_of(S->children(), [](const Stmt *Child) {
-      return Child && readsObjects(Child);
-    });
+  static bool loadsObject(const Stmt *S) {
+    const auto *Cast = dyn_cast<ImplicitCastExpr>(S);
+    return Cast && Cast->getCastKind() == CK_LValueToRValue &&
+           !(isa<DeclRefExpr>(Cast->getSubExpr()->IgnoreParens()) &&
+             Cast->getType()->isScalarType());
   }
 
   static bool hasDependentLiteral(const Stmt *S) {
     if (!S || isa<CallExpr>(S))
       return false;
     return isa<CompoundLiteralExpr>(S)
-               ? readsObjects(S)
+               ? anyIn(S, loadsObject)
                : llvm::any_of(S->children(), hasDependentLiteral);
   }
 

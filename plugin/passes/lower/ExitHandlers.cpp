@@ -54,21 +54,19 @@ public:
       return true;
     if (F->isMain())
       MainUses.push_back(E);
-    else if (!F->hasBody() && getReplacement(F->getName(), true, true))
-      LibraryUses.push_back({E, F});
-    HasPlain |= !F->hasBody() &&
-                (F->getName() == "atexit" || F->getName() == "on_exit");
-    HasFull |= !F->hasBody() && F->getName() == "on_exit";
-    if (!F->hasBody() && has(*F, Trait::ExitsThread))
+    if (F->hasBody())
+      return true;
+    LibraryUses.push_back(E);
+    HasFull |= F->getName() == "on_exit";
+    HasPlain |= HasFull || F->getName() == "atexit";
+    HasQuick |= F->getName() == "at_quick_exit";
+    if (has(*F, Trait::ExitsThread))
       ThreadExit = E;
-    HasQuick |= !F->hasBody() && F->getName() == "at_quick_exit";
     return true;
   }
 
   llvm::SmallVector<const FunctionDecl *, 2> Mains;
-  llvm::SmallVector<const DeclRefExpr *, 2> MainUses;
-  llvm::SmallVector<std::pair<const DeclRefExpr *, const FunctionDecl *>, 8>
-      LibraryUses;
+  std::vector<const DeclRefExpr *> MainUses, LibraryUses;
   const DeclRefExpr *ThreadExit = nullptr;
   bool HasPlain = false, HasFull = false, HasQuick = false;
 
@@ -119,9 +117,9 @@ public:
     if (!Found.HasPlain && !Found.HasQuick)
       return;
     Stem = Unit.Fresh.fresh(HandlersStem);
-    for (auto [E, F] : Found.LibraryUses)
-      if (const char *Own =
-              getReplacement(F->getName(), Found.HasPlain, Found.HasQuick))
+    for (const DeclRefExpr *E : Found.LibraryUses)
+      if (const char *Own = getReplacement(E->getDecl()->getName(),
+                                           Found.HasPlain, Found.HasQuick))
         rename(*E, Stem + "_" + Own);
     Unit.Prologue.append(named("declarations"));
     if (Found.HasPlain) {
@@ -153,9 +151,7 @@ private:
   /// Also declares \p Called, the library function that the section calls,
   /// unless the program already declares it.
   void define(StringRef Part, StringRef Called) {
-    if (Unit.Context.getTranslationUnitDecl()
-            ->lookup(DeclarationName(&Unit.Context.Idents.get(Called)))
-            .empty())
+    if (lookupGlobal(Called, Unit.Context).empty())
       Unit.Epilogue.append(named(Called));
     Unit.Epilogue.append(named(Part));
   }

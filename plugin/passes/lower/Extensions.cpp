@@ -124,22 +124,11 @@ TokenIndex endOfAttribute(const TokenBuffer &Tokens, TokenIndex At,
 /// Returns the standard spelling of an alternate keyword, or null. Clang gives
 /// both spellings the same token kind.
 const char *standardSpelling(const Token &Tok, StringRef Spelling) {
-  if (!compat::startsWith(Spelling, "__"))
-    return nullptr;
-  switch (Tok.getKind()) {
-  case tok::kw_const:
-    return "const";
-  case tok::kw_volatile:
-    return "volatile";
-  case tok::kw_signed:
-    return "signed";
-  case tok::kw_inline:
-    return "inline";
-  case tok::kw_restrict:
-    return "restrict";
-  default:
-    return nullptr;
-  }
+  return compat::startsWith(Spelling, "__") &&
+                 Tok.isOneOf(tok::kw_const, tok::kw_volatile, tok::kw_signed,
+                             tok::kw_inline, tok::kw_restrict)
+             ? tok::getKeywordSpelling(Tok.getKind())
+             : nullptr;
 }
 
 } // namespace

@@ -16,6 +16,7 @@
 
 #include "passes/lower/Pass.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/SmallPtrSet.h"
 
@@ -23,13 +24,6 @@ using namespace clang;
 
 namespace transver {
 namespace {
-
-bool hasChoice(const Stmt *S) {
-  if (!S)
-    return false;
-  return isa<AbstractConditionalOperator>(S) ||
-         llvm::any_of(S->children(), hasChoice);
-}
 
 class Converter : public Visitor {
 public:
@@ -60,8 +54,9 @@ private:
   std::string conversionTo(QualType To, const Expr &Value) const {
     To = To.getCanonicalType().getUnqualifiedType();
     const Expr &Written = *Value.IgnoreParenImpCasts();
+    const bool HasChoice = containsNode<AbstractConditionalOperator>(&Written);
     if (To->isPointerType()) {
-      bool IsSame = !hasChoice(&Written) && !isa<StringLiteral>(Written) &&
+      bool IsSame = !HasChoice && !isa<StringLiteral>(Written) &&
                     pointeeOf(Written) == To->getPointeeType();
       return IsSame || Value.isNullPointerConstant(
                            Unit.Context, Expr::NPC_ValueDependentIsNotNull)
@@ -70,7 +65,7 @@ private:
     }
     if (const auto *Enum = To->getAs<EnumType>())
       To = Enum->getDecl()->getIntegerType().getCanonicalType();
-    return To->isBuiltinType() && To->isArithmeticType() && hasChoice(&Written)
+    return To->isBuiltinType() && To->isArithmeticType() && HasChoice
                ? typeName(To, Unit.Context)
                : "";
   }

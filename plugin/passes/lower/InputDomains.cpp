@@ -80,12 +80,6 @@ struct ConstantTest {
   }
 };
 
-template <typename... Kinds> bool containsStmt(const Stmt *Root) {
-  bool Found = false;
-  forEachIn(Root, [&](const Stmt *S) { Found |= isa<Kinds...>(S); });
-  return Found;
-}
-
 /// Evaluates guards, given the value of one variable.
 struct GuardEvaluator {
   const ASTContext &Context;
@@ -94,9 +88,10 @@ struct GuardEvaluator {
 
   /// Whether \p S has no local jump and leaves the variable unchanged.
   bool supports(const Stmt *S) const {
-    return !writes(S, Variable) &&
-           !containsStmt<GotoStmt, IndirectGotoStmt, BreakStmt, ContinueStmt,
-                         AsmStmt>(S);
+    return !writes(S, Variable) && !anyIn(S, [](const Stmt *Each) {
+      return isa<GotoStmt, IndirectGotoStmt, BreakStmt, ContinueStmt, AsmStmt>(
+          Each);
+    });
   }
 
   /// Whether \p Condition certainly has the truth value \p Outcome.
@@ -138,7 +133,7 @@ struct GuardEvaluator {
       return false;
     const GuardEvaluator Callee{Context, F->getParamDecl(0), 0};
     return Callee.supports(F->getBody()) &&
-           !containsStmt<ReturnStmt>(F->getBody()) &&
+           !containsNode<ReturnStmt>(F->getBody()) &&
            llvm::none_of(F->decls(), mayHideExpression) &&
            Locals(*F).AddressTaken.empty() &&
            Callee.leaves(F->getBody(), /*EntersCalls=*/false);

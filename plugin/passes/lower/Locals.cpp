@@ -43,13 +43,12 @@ Locals::Locals(const Stmt &S) {
   LocalFinder(*this).TraverseStmt(const_cast<Stmt *>(&S));
 }
 
-bool writes(const Stmt *E, const VarDecl *V) {
-  if (const Expr *Target = targetOf(E); Target && variableOf(Target) == V)
-    return true;
-  if (isa<StmtExpr>(E) || isa<AtomicExpr>(E))
-    return true; // Conservatively assume a write.
-  return llvm::any_of(E->children(), [&](const Stmt *Child) {
-    return Child && writes(Child, V);
+bool writes(const Stmt *S, const VarDecl *V) {
+  return anyIn(S, [&](const Stmt *Each) {
+    const Expr *Target = targetOf(Each);
+    // The last two kinds are conservatively assumed to write.
+    return (Target && variableOf(Target) == V) ||
+           isa<StmtExpr, AtomicExpr>(Each);
   });
 }
 
@@ -90,29 +89,25 @@ bool jumpsBackOverObject(const Stmt &Body) {
         Jumps |=
             Begin <= Labels[Goto->getLabel()] && Labels[Goto->getLabel()] < End;
     const unsigned First = Labels.size(), Outer = Before.size();
-    forEachChild(S, [&](const Stmt *Child) {
+    for (const Stmt *Child : S->children()) {
       if (!Child)
-        return true;
+        continue;
       Self(Self, Child);
       // A compound literal is an object of its block, too.
-      forEachIn(First < Labels.size() &&
-                        isa<Expr, DeclStmt>(Child->stripLabelLikeStatements())
-                    ? Child
-                    : nullptr,
-                [&](const Stmt *Part) {
-                  if (const Expr *Object = addressedBy(*Part);
-                      Object && isa<CompoundLiteralExpr>(rootOf(Object).Object))
-                    Before.emplace_back(First, Labels.size());
-                });
-      if (const auto *Declaration =
-              dyn_cast<DeclStmt>(Child->stripLabelLikeStatements()))
+      const Stmt *Bare = Child->stripLabelLikeStatements();
+      if (First < Labels.size() && isa<Expr, DeclStmt>(Bare))
+        forEachIn(Child, [&](const Stmt *Part) {
+          if (const Expr *Object = addressedBy(*Part);
+              Object && isa<CompoundLiteralExpr>(rootOf(Object).Object))
+            Before.emplace_back(First, Labels.size());
+        });
+      if (const auto *Declaration = dyn_cast<DeclStmt>(Bare))
         for (const Decl *D : Declaration->decls())
           if (const auto *V = dyn_cast<VarDecl>(D);
               V && V->hasLocalStorage() && Addressed.count(V) &&
               !V->getType()->isVariableArrayType() && First < Labels.size())
             Before.emplace_back(First, Labels.size());
-      return true;
-    });
+    }
     Before.resize(Outer);
   };
   if (HasLabels)

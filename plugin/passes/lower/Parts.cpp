@@ -3,7 +3,6 @@
 
 #include "passes/lower/Parts.h"
 #include "cfa/EvaluationOrder.h"
-#include "support/Compat.h"
 #include "support/Types.h"
 #include "clang/AST/ExprCXX.h"
 
@@ -34,13 +33,8 @@ bool PartFinder::needsSplit(const Expr *E) {
   bool IsEvaluated =
       !isa<StmtExpr>(E) && !isa<OpaqueValueExpr>(E) &&
       (!Trait || Trait->getTypeOfArgument()->isVariablyModifiedType());
-  if (!Found && IsEvaluated)
-    for (const Stmt *Child : E->children())
-      if (const auto *Sub = dyn_cast_or_null<Expr>(Child))
-        if (needsSplit(Sub)) {
-          Found = true;
-          break;
-        }
+  for (const Stmt *Child : E->children())
+    Found = Found || (IsEvaluated && needsSplit(dyn_cast_or_null<Expr>(Child)));
   return Contains[E] = Found;
 }
 
@@ -57,9 +51,8 @@ bool PartFinder::variable(QualType Type, Code &Name) {
 bool PartFinder::isUnchangedBy(const Expr *E,
                                ArrayRef<const Expr *> Meanwhile) {
   E = E->IgnoreParenCasts();
-  llvm::APSInt Value;
-  if (isa<IntegerLiteral>(E) || isa<FloatingLiteral>(E) ||
-      isa<CharacterLiteral, CXXBoolLiteralExpr>(E) || isa<StringLiteral>(E))
+  if (isa<IntegerLiteral, FloatingLiteral, CharacterLiteral, CXXBoolLiteralExpr,
+          StringLiteral>(E))
     return true;
   if (const auto *R = dyn_cast<DeclRefExpr>(E)) {
     const auto *V = dyn_cast<VarDecl>(R->getDecl());

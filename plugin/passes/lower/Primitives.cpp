@@ -15,6 +15,7 @@
 #include "support/Inputs.h"
 #include "support/Types.h"
 #include "support/ast/Visitor.h"
+#include "llvm/ADT/SetVector.h"
 
 using namespace clang;
 
@@ -23,22 +24,6 @@ namespace {
 
 constexpr const char *Assume = "__VERIFIER_assume", *Error = "reach_error",
                      *NondetPrefix = "__VERIFIER_nondet_";
-
-/// Replaces each `$LETTER` in \p Text by its entry in \p Values.
-Code filledIn(StringRef Text, llvm::ArrayRef<std::pair<char, Code>> Values) {
-  Codes Parts;
-  while (!Text.empty()) {
-    auto [Before, Rest] = Text.split('$');
-    Parts.push_back(Before);
-    if (Rest.empty())
-      break;
-    for (const auto &[Letter, Value] : Values)
-      if (Letter == Rest.front())
-        Parts.push_back(Value);
-    Text = Rest.drop_front();
-  }
-  return c::paste(Parts);
-}
 
 /// Returns true if \p Name ends the program without running `atexit` handlers.
 /// Verifiers model `exit`, but not these functions.
@@ -71,8 +56,7 @@ public:
     if (Name != Assume && Name != Error && !exitsImmediately(Name) &&
         !compat::startsWith(Name, NondetPrefix))
       return true;
-    if (!llvm::is_contained(Functions, F->getMostRecentDecl()))
-      Functions.push_back(F->getMostRecentDecl());
+    Functions.insert(F->getMostRecentDecl());
     return true;
   }
   bool VisitStmt(Stmt *S) override {
@@ -93,7 +77,7 @@ public:
       ValidityTests.push_back(E);
     return true;
   }
-  std::vector<const FunctionDecl *> Functions;
+  llvm::SetVector<const FunctionDecl *> Functions;
   std::vector<const CallExpr *> Assumptions;
   std::vector<const DeclRefExpr *> ValidityTests;
 };
@@ -117,11 +101,10 @@ public:
     if (Prims.Valid)
       for (const DeclRefExpr *E : Found.ValidityTests)
         Unit.Edits.replace(Unit.rangeOf(*E), Prims.Valid);
-    TestsValidity = !Found.ValidityTests.empty();
     if (Prims.Stop)
       for (const CallExpr *Call : Found.Assumptions)
         guard(*Call);
-    declare();
+    declare(/*TestsValidity=*/!Found.ValidityTests.empty());
     if (Prims.DeclaresInputs)
       renameOtherInputs();
   }
@@ -142,7 +125,7 @@ private:
 
   /// Declares those functions of the target verifier that the generated
   /// definitions call, unless the program has a conflicting declaration.
-  void declare() {
+  void declare(bool TestsValidity) {
     SmallVector<StringRef, 8> Lines;
     StringRef(Prims.Declarations).split(Lines, '\n', -1, false);
     if (Prims.Valid)
@@ -178,13 +161,24 @@ private:
     return false;
   }
 
-  /// Returns \p Form, a code template from the verifier's profile, with its
-  /// placeholders replaced by \p Values. Records the template as used, so that
-  /// the functions it calls get declared.
+  /// Returns \p Form, a code template from the verifier's profile, with each
+  /// `$LETTER` replaced by its entry in \p Values. Records the template as used,
+  /// so that the functions it calls get declared.
   Code instantiate(StringRef Form,
                    ArrayRef<std::pair<char, Code>> Values = {}) {
     UsedTemplates.push_back(Form);
-    return filledIn(Form, Values);
+    Codes Parts;
+    while (!Form.empty()) {
+      auto [Before, Rest] = Form.split('$');
+      Parts.push_back(Before);
+      if (Rest.empty())
+        break;
+      for (const auto &[Letter, Value] : Values)
+        if (Letter == Rest.front())
+          Parts.push_back(Value);
+      Form = Rest.drop_front();
+    }
+    return c::paste(Parts);
   }
   void define(const Code &Text) { Unit.Epilogue.push_back(Text); }
 
@@ -214,11 +208,9 @@ private:
       return;
     const bool Fits =
         F.getNumParams() == 1 && F.getParamDecl(0)->getType()->isScalarType();
-    if (!Fits && F.hasPrototype()) {
-      Unit.keep(F.getLocation(), "__VERIFIER_assume",
-                "it is not declared with exactly one scalar parameter");
-      return;
-    }
+    if (!Fits && F.hasPrototype())
+      return Unit.keep(F.getLocation(), "__VERIFIER_assume",
+                       "it is not declared with exactly one scalar parameter");
     const Code Body =
         Prims.Assume ? instantiate(Prims.Assume, {{'C', "c"}})
                      : c::statements("{ if (!c) $0 }", instantiate(Prims.Stop));
@@ -259,20 +251,15 @@ private:
     if (!Prims.Nondet || F.hasBody() || !F.isReferenced() || writeMemory(F))
       return;
     QualType Type = F.getReturnType();
-    if (F.getNumParams() || !Type->isScalarType()) {
-      Unit.keep(F.getLocation(), F.getName(),
-                "it has parameters or does not return a scalar");
-      return;
-    }
+    if (F.getNumParams() || !Type->isScalarType())
+      return Unit.keep(F.getLocation(), F.getName(),
+                       "it has parameters or does not return a scalar");
     StringRef Name = F.getName().drop_front(StringRef(NondetPrefix).size());
     bool IsBool = Type->isBooleanType();
     // Avoid a clash with a user function of the same name.
-    std::string Own = ("nondet_" + Name).str();
     std::string Suffix = Name.str();
-    for (unsigned Number = 2; Unit.Fresh.isUsed(Own); ++Number) {
+    for (unsigned Number = 2; Unit.Fresh.isUsed("nondet_" + Suffix); ++Number)
       Suffix = (Name + "_" + std::to_string(Number)).str();
-      Own = "nondet_" + Suffix;
-    }
     define(instantiate(
         IsBool ? Prims.NondetBool : Prims.Nondet,
         {{'N', Suffix},
@@ -300,9 +287,7 @@ private:
 
   LoweredUnit &Unit;
   const Primitives &Prims = getProfileInfo(Unit.Opts.Prof).Syntax;
-  bool TestsValidity = false;
-  std::vector<StringRef>
-      UsedTemplates; ///< The templates that were instantiated.
+  std::vector<StringRef> UsedTemplates; ///< Those that were instantiated.
 };
 
 } // namespace

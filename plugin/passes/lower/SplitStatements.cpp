@@ -15,7 +15,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "passes/lower/Parts.h"
-#include "support/Compat.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "support/source/Ranges.h"
 
@@ -72,14 +72,18 @@ private:
   /// The code to insert around a statement.
   struct Frame {
     const Stmt *S;
-    Codes Before;
+    Codes Before = {};
     bool IsBlock = false; ///< A block was opened and must be closed.
   };
 
   /// Splits \p E into leading statements, which are appended to \p Into, and a
-  /// remaining value, which replaces \p E in the output. Returns false if \p E
-  /// is left unchanged.
-  bool place(const Expr *E, Codes &Into);
+  /// remaining value, which replaces \p E in the output.
+  void place(const Expr *E, Codes &Into);
+  /// Reports that \p E was not split, and discards its temporaries.
+  void abandon(const Expr *E) {
+    (void)Finder.takeDeclarations();
+    reportUnsplit(E);
+  }
   /// Reports that \p E was not split, and visits the statements nested in it.
   void reportUnsplit(const Expr *E);
   /// Reports every expression in the unsupported statement \p S as unsplit.
@@ -165,20 +169,14 @@ void Splitter::reportUnsplit(const Expr *E) {
   visitInside(E);
 }
 
-bool Splitter::place(const Expr *E, Codes &Into) {
-  if (!Finder.needsSplit(E)) {
-    visitInside(E);
-    return false;
-  }
+void Splitter::place(const Expr *E, Codes &Into) {
+  if (!Finder.needsSplit(E))
+    return visitInside(E);
   Parts P;
-  if (!Finder.split(E, P, /*Used=*/true)) {
-    (void)Finder.takeDeclarations();
-    reportUnsplit(E);
-    return false;
-  }
+  if (!Finder.split(E, P, /*Used=*/true))
+    return abandon(E);
   Into.append(P.Before);
   Unit.Edits.replace(Unit.rangeOf(*E), P.Value);
-  return true;
 }
 
 void Splitter::open(Frame &F) {
@@ -200,7 +198,7 @@ void Splitter::close(const Frame &F) {
 void Splitter::visit(const Stmt *S, bool InBlock) {
   if (!S)
     return;
-  Frame F{S, {}, false};
+  Frame F{S};
   if (const auto *Block = dyn_cast<CompoundStmt>(S)) {
     for (const Stmt *Child : Block->body())
       visit(Child, true);
@@ -231,10 +229,8 @@ void Splitter::visit(const Stmt *S, bool InBlock) {
     visitDo(Do);
   } else if (const auto *For = dyn_cast<ForStmt>(S)) {
     visitFor(For);
-  } else if (const auto *Label = dyn_cast<LabelStmt>(S)) {
-    visit(Label->getSubStmt());
-  } else if (const auto *Case = dyn_cast<SwitchCase>(S)) {
-    visit(Case->getSubStmt());
+  } else if (isa<LabelStmt, SwitchCase>(S)) {
+    visit(labeledStmt(S));
   } else if (const auto *Attributed = dyn_cast<AttributedStmt>(S)) {
     // The attributes apply to this exact statement, so it cannot be split.
     if (isa<CompoundStmt>(Attributed->getSubStmt()))
@@ -247,35 +243,27 @@ void Splitter::visit(const Stmt *S, bool InBlock) {
 }
 
 void Splitter::visitExpr(const Expr *E, bool InBlock) {
-  if (!Finder.needsSplit(E)) {
-    visitInside(E);
-    return;
-  }
+  if (!Finder.needsSplit(E))
+    return visitInside(E);
   Codes Statements;
-  if (!Finder.splitStatement(E, Statements)) {
-    (void)Finder.takeDeclarations();
-    reportUnsplit(E);
-    return;
-  }
+  if (!Finder.splitStatement(E, Statements))
+    return abandon(E);
   // If the last generated statement needs a semicolon, put it in place of E, so
   // that it ends with the `;` of the original statement.
   Code Last;
   if (!Statements.empty() && !Statements.back().is(c::Kind::Statements) &&
       !Statements.back().is(c::Kind::If))
     Last = Statements.pop_back_val();
-  bool NeedsBlock = !InBlock;
-  Frame F{E, std::move(Statements), false};
-  Codes Declared = Finder.takeDeclarations();
-  NeedsBlock |= !Declared.empty();
+  const Codes Declared = Finder.takeDeclarations();
+  const bool IsBlock = !InBlock || !Declared.empty();
   const Code Text = c::quote(!Declared.empty() ? "{ $0 $1"
-                             : NeedsBlock      ? "{ $1"
+                             : IsBlock         ? "{ $1"
                                                : "$1",
-                             line(Declared), line(F.Before));
-  if (!F.Before.empty() || NeedsBlock)
+                             line(Declared), line(Statements));
+  if (!Statements.empty() || IsBlock)
     Unit.Edits.insertLine(beginOf(E), Text, /*BeforePragmas=*/true);
   Unit.Edits.replace(Unit.rangeOf(*E), Last);
-  F.IsBlock = NeedsBlock;
-  close(F);
+  close({E, {}, IsBlock});
 }
 
 /// Returns true if the initializer of \p V can become a separate assignment.
@@ -321,8 +309,7 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
   if (!NeedsSplit)
     return;
   for (Start = First + CanHoist; Start < Variables.size(); ++Start)
-    if (Variables[Start]->getInit() &&
-        Finder.needsSplit(Variables[Start]->getInit()))
+    if (Finder.needsSplit(Variables[Start]->getInit()))
       break;
   std::vector<const VarDecl *> Moved;
   for (const VarDecl *V : ArrayRef<const VarDecl *>(Variables).slice(Start))
@@ -336,17 +323,15 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
       }));
   auto Stays = [&](const char *Reason) {
     for (const VarDecl *V : Variables)
-      if (V->getInit() && Finder.needsSplit(V->getInit())) {
+      if (Finder.needsSplit(V->getInit())) {
         if (Reason)
           Finder.Reason = Reason;
         reportUnsplit(V->getInit());
       }
   };
-  if (!InBlock || !IsApart) {
-    Stays(InBlock ? "it is inside a declaration that cannot be split"
-                  : "it is a declaration with a label");
-    return;
-  }
+  if (!InBlock || !IsApart)
+    return Stays(InBlock ? "it is inside a declaration that cannot be split"
+                         : "it is a declaration with a label");
 
   Codes Before;
   Parts Ahead;
@@ -360,10 +345,8 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
     Before.push_back(c::assign(V->getName(), P.Value));
   }
   Codes DeclaredAfter = Finder.takeDeclarations();
-  if (!Splits) {
-    Stays(nullptr);
-    return;
-  }
+  if (!Splits)
+    return Stays(nullptr);
   if (CanHoist) {
     Unit.Edits.replace(Unit.rangeOf(*Variables[First]->getInit()), Ahead.Value);
     Declared.append(Ahead.Before);
@@ -394,14 +377,12 @@ bool Splitter::redirect(const Stmt *Body, Code &Label) {
 }
 
 void Splitter::visitWhile(const WhileStmt *S) {
-  Frame F{S, {}, false};
+  Frame F{S};
   Parts P;
   const Expr *Cond = S->getCond();
   if (!Finder.needsSplit(Cond) || !Finder.split(Cond, P, /*Used=*/true)) {
-    (void)Finder.takeDeclarations();
-    reportUnsplit(Cond);
-    visit(S->getBody());
-    return;
+    abandon(Cond);
+    return visit(S->getBody());
   }
   open(F);
   Unit.Edits.replace(Unit.rangeOf(*Cond), "1");
@@ -415,7 +396,7 @@ void Splitter::visitWhile(const WhileStmt *S) {
 }
 
 void Splitter::visitDo(const DoStmt *S) {
-  Frame F{S, {}, false};
+  Frame F{S};
   Parts P;
   Code Next;
   const Expr *Cond = S->getCond();
@@ -425,10 +406,8 @@ void Splitter::visitDo(const DoStmt *S) {
     Splits = false;
   }
   if (!Splits) {
-    (void)Finder.takeDeclarations();
-    reportUnsplit(Cond);
-    visit(S->getBody());
-    return;
+    abandon(Cond);
+    return visit(S->getBody());
   }
   open(F);
   Unit.Edits.insertLine(beginOf(S->getBody()), "{", /*BeforePragmas=*/true);
@@ -440,7 +419,7 @@ void Splitter::visitDo(const DoStmt *S) {
 }
 
 void Splitter::visitFor(const ForStmt *S) {
-  Frame F{S, {}, false};
+  Frame F{S};
   // The init clause is evaluated once.
   if (const auto *Init = dyn_cast_or_null<Expr>(S->getInit())) {
     Codes Statements;
@@ -452,36 +431,30 @@ void Splitter::visitFor(const ForStmt *S) {
     }
   } else if (const auto *Init = dyn_cast_or_null<DeclStmt>(S->getInit())) {
     for (const Decl *D : Init->decls())
-      if (const auto *V = dyn_cast<VarDecl>(D))
-        if (V->getInit() && Finder.needsSplit(V->getInit())) {
-          if (Init->isSingleDecl()) {
-            place(V->getInit(), F.Before);
-            continue;
-          }
-          Finder.Reason = "it is in a 'for' clause with several declarators";
-          reportUnsplit(V->getInit());
+      if (const auto *V = dyn_cast<VarDecl>(D);
+          V && Finder.needsSplit(V->getInit())) {
+        if (Init->isSingleDecl()) {
+          place(V->getInit(), F.Before);
+          continue;
         }
+        Finder.Reason = "it is in a 'for' clause with several declarators";
+        reportUnsplit(V->getInit());
+      }
   }
   // The condition and the increment are evaluated in each iteration.
   Codes First, Last;
   Code Next;
   Parts P;
   const Expr *Cond = S->getCond(), *Inc = S->getInc();
-  bool SplitsCond = Cond && Finder.needsSplit(Cond);
-  bool SplitsInc = Inc && Finder.needsSplit(Inc);
-  if (SplitsCond && !Finder.split(Cond, P, /*Used=*/true)) {
+  bool SplitsCond = Finder.needsSplit(Cond), SplitsInc = Finder.needsSplit(Inc);
+  SplitsCond = SplitsCond && Finder.split(Cond, P, /*Used=*/true);
+  if (!SplitsCond)
     reportUnsplit(Cond);
-    SplitsCond = false;
-  } else if (Cond && !SplitsCond) {
-    visitInside(Cond);
-  }
-  if (SplitsInc &&
-      (!Finder.splitStatement(Inc, Last) || !redirect(S->getBody(), Next))) {
+  SplitsInc = SplitsInc && Finder.splitStatement(Inc, Last) &&
+              redirect(S->getBody(), Next);
+  if (!SplitsInc) {
     reportUnsplit(Inc);
-    SplitsInc = false;
     Last.clear();
-  } else if (Inc && !SplitsInc) {
-    visitInside(Inc);
   }
   open(F);
   if (SplitsCond) {

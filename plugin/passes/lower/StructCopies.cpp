@@ -35,9 +35,8 @@ public:
   explicit Copier(LoweredUnit &Unit) : Unit(Unit) {}
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    if (Unit.Context.getSourceManager().isInSystemHeader(F->getLocation()))
-      return true;
-    return Visitor::TraverseFunctionDecl(F);
+    return Unit.Context.getSourceManager().isInSystemHeader(F->getLocation()) ||
+           Visitor::TraverseFunctionDecl(F);
   }
 
   /// Collects the expression statements, which can be replaced by a block.
@@ -55,7 +54,7 @@ public:
   bool VisitBinaryOperator(BinaryOperator *B) override {
     if (B->getOpcode() != BO_Assign || !recordOf(B->getType()))
       return true;
-    if (!isStatement(B)) {
+    if (!Statements.count(B) || Values.count(B)) {
       Unit.keep(B->getExprLoc(), ACopy, "its value is used");
       return true;
     }
@@ -116,10 +115,6 @@ public:
   }
 
 private:
-  bool isStatement(const Expr *E) const {
-    return Statements.count(E) && !Values.count(E);
-  }
-
   /// Returns true if \p E is a load from an lvalue.
   static bool isObject(const Expr *E) {
     const auto *Cast = dyn_cast<ImplicitCastExpr>(E);
