@@ -1,7 +1,7 @@
 //===- Binding.cpp - Binding the loaded automata to a program -------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "frontend/Binding.h"
+#include "frontend/Job.h"
 #include "output/Input.h"
 #include "product/bind/BindNames.h"
 #include "reduce/Reduce.h"
@@ -23,17 +23,19 @@ recordingNames(CompilerInstance &CI, LoadedAutomata &Automata,
   return std::make_unique<MultiplexConsumer>(std::move(Both));
 }
 
-bool bindAutomata(CompilerInstance &CI, LoadedAutomata &Automata,
-                  const Options &Opts) {
+/// Substitutes the program's macros, enumerators and types into the user's
+/// automata (product/bind/BindNames.h), unless that has been done. They are the
+/// recorded ones, or else those of the parsed unit.
+bool Job::bindNames() {
   bool Good = true;
-  for (const auto &E : Automata.Entries) {
+  for (const auto &E : Automata->Entries) {
     if (Opts.isDump() || !std::exchange(E->IsUnbound, false))
       continue;
-    if (!Automata.Names.HasUnits)
-      Automata.Names.addUnit(CI.getPreprocessor(), CI.getASTContext());
-    bindNames(CI, Automata.Names,
-              Opts.IsPart || isOpenUnit(CI.getASTContext(), Opts), E->Text,
-              E->Parsed);
+    if (!Automata->Names.HasUnits)
+      Automata->Names.addUnit(CI.getPreprocessor(), *Context);
+    transver::bindNames(CI, Automata->Names,
+                        Opts.IsPart || isOpenUnit(*Context, Opts), E->Text,
+                        E->Parsed);
     if (E->Parsed.hasErrors() ||
         (!Opts.IsQuiet && !E->Parsed.Diagnostics.empty()))
       showMessages(E->Text, E->Parsed.Diagnostics, CI.getDiagnostics(),

@@ -6,16 +6,10 @@
 #include "frontend/Units.h"
 #include "passes/entry/ExternalStubs.h"
 #include "passes/entry/InputUsage.h"
-#include "passes/link/Aborts.h"
 #include "passes/link/AllocationFailures.h"
-#include "passes/link/BuiltinAccesses.h"
-#include "passes/link/BuiltinAliases.h"
-#include "passes/link/Cleanups.h"
-#include "passes/link/Hardware.h"
+#include "passes/link/Rewrites.h"
 #include "passes/link/ScanfCalls.h"
-#include "passes/link/StrengthReduction.h"
 #include "passes/link/TaskIdioms.h"
-#include "passes/link/UninitializedInputs.h"
 #include "support/Compat.h"
 #include "support/Inputs.h"
 #include "support/Library.h"
@@ -68,17 +62,15 @@ bool namesExist(const LoadedAutomata &Automata, const ASTContext &Context) {
   });
 }
 
-Signals analyzeSignals(ASTContext &Context, const TokenBuffer &Tokens,
-                       const ModelOptions &Given,
-                       const LoadedAutomata &Automata, AroundProgram &Around) {
+Signals analyzeSignals(const Job &J, AroundProgram &Around) {
   Signals Found;
   std::string Functions;
   compat::runOnThread(StackBytes, [&] {
-    Found = instrumentSignals(Context, Tokens, Functions);
+    Found = instrumentSignals(*J.Context, *J.Tokens, Functions);
   });
   if (Found.MaxSignals &&
-      (!Given.Main.Function.empty() ||
-       llvm::any_of(Automata.all(), [&](const WovenAutomaton &Each) {
+      (!J.Models.Main.Function.empty() ||
+       llvm::any_of(J.Automata->all(), [&](const WovenAutomaton &Each) {
          // A user's automaton may observe that a handler ends the program or
          // changes the automaton's state. The engines' built-in checks are not
          // considered.
@@ -94,30 +86,26 @@ Signals analyzeSignals(ASTContext &Context, const TokenBuffer &Tokens,
   return Found;
 }
 
-void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
-                         const ModelOptions &Given, const Options &Opts,
-                         const LoadedAutomata &Automata, const ModelLibrary &W,
-                         UnitText &Program, AroundProgram &Always) {
+void makeEffectsExplicit(const Job &J, const ModelLibrary &W, UnitText &Program,
+                         AroundProgram &Always) {
+  ASTContext &Context = *J.Context;
+  const ModelOptions &Given = J.Models;
+  const Options &Opts = J.Opts;
+  const LoadedAutomata &Automata = *J.Automata;
+  RewrittenUnit Unit{Context, *J.Tokens, Program, Always.Before};
   const bool HasSignals = !Program.Passed.empty();
   if (Opts.Shapes == ShapesKind::None &&
       llvm::none_of(Automata.all(), [](const WovenAutomaton &Each) {
         return usesAssigned(*Each.A);
       }))
-    compat::runOnThread(StackBytes, [&] {
-      Program.AddedInitializers = initializeWithInputs(Context, Always.Before);
-    });
-  if (Given.AllMayFail)
-    compat::runOnThread(StackBytes, [&] {
-      Program.Redirects =
-          injectAllocationFailures(Context, Always.Before, [&](StringRef Name) {
-            return W.mayHave(Name);
-          });
-      excuseGivingUp(Context, Always.Before, Program.Passed);
-    });
-  else if (Given.MayFail)
-    compat::runOnThread(StackBytes, [&] {
-      Program.Redirects = injectReallocFailures(Context, Always.Before);
-    });
+    initializeWithInputs(Unit);
+  if (Given.AllMayFail) {
+    injectAllocationFailures(Unit,
+                             [&](StringRef Name) { return W.mayHave(Name); });
+    excuseGivingUp(Unit);
+  } else if (Given.MayFail) {
+    injectReallocFailures(Unit);
+  }
   // An automaton that names abort() decides for itself.
   const auto Observes = [&](const std::string &Name) {
     return mentionsText(Automata, "{" + Name + "(") ||
@@ -125,56 +113,46 @@ void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
   };
   if (const bool IsAssertion = Observes("__assert_fail") && !Observes("abort");
       IsAssertion || Given.AllMayFail)
-    compat::runOnThread(StackBytes, [&] {
-      redirectAborts(Context, IsAssertion, Given.AllMayFail, Always.Before,
-                     Program.Redirects);
-    });
+    redirectAborts(Unit, IsAssertion, Given.AllMayFail);
   if (!Given.HasLibrary && Opts.LoopAbstraction == LoopAbstractionKind::None &&
       !llvm::is_contained(Given.Macros, NativeModelsMacro) &&
       !mentionsText(Automata, "scanf"))
-    compat::runOnThread(StackBytes, [&] {
-      specializeScans(Context, Always.Before, Program.Redirects);
-    });
-  compat::runOnThread(StackBytes, [&] {
-    redirectBuiltinAliases(Context, Always.Before, Program.Redirects);
-    spellOutDataModel(Context, Tokens, Program.Rewritten);
-    modelHardware(Context, Tokens, Given.hasModelLimits(), Always.Before,
-                  Program.Rewritten);
-    llvm::append_range(Program.Rewritten, lowerCleanups(Context, Tokens));
-    if (!HasSignals &&
-        llvm::any_of(Automata.all(), [](const WovenAutomaton &Each) {
-          return matchesAccesses(*Each.A);
-        }))
-      exposeBuiltinAccesses(Context, Always.Before, Program.Passed);
-    if (Opts.LoopAbstraction == LoopAbstractionKind::Search && !Automata.Then &&
-        Opts.Candidates.empty() && !HasSignals && Program.Rewritten.empty())
-      reduceStrength(Context, Tokens, Program.Rewritten);
-    if (Given.hasHarness() || !Opts.Condition.empty())
-      return;
-    std::string Reason;
-    if (!Opts.IsReadable && isWorthPruning(Context) &&
-        namesExist(Automata, Context))
-      Program.EntryFunction = findEntry(Context, "main", Reason);
-    const ReachableScope Reachable(Context);
-    normalizeDialect(Context, Tokens, Always.Before, Program.Rewritten);
-    if (Opts.Shapes == ShapesKind::None &&
-        mayExitWhenIdle(Automata,
-                        Given.HasLibrary && isWrittenForVerifiers(Context)))
-      exitAtIdleLoops(Context, Tokens, Always.Before, Program.Rewritten);
-    const bool IsExecuted = !Given.hasModelLimits();
-    if (IsExecuted)
-      trapKernelAssembly(Context, Tokens, Program.Rewritten);
-    Always.After += emitFallbacks(Context, IsExecuted);
-  });
+    specializeScans(Unit);
+  redirectBuiltinAliases(Unit);
+  spellOutDataModel(Unit);
+  modelHardware(Unit, Given.hasModelLimits());
+  lowerCleanups(Unit);
+  if (!HasSignals &&
+      llvm::any_of(Automata.all(), [](const WovenAutomaton &Each) {
+        return matchesAccesses(*Each.A);
+      }))
+    exposeBuiltinAccesses(Unit);
+  if (Opts.LoopAbstraction == LoopAbstractionKind::Search && !Automata.Then &&
+      Opts.Candidates.empty() && !HasSignals && Program.Rewritten.empty())
+    reduceStrength(Unit);
+  if (Given.hasHarness() || !Opts.Condition.empty())
+    return;
+  std::string Reason;
+  if (!Opts.IsReadable && isWorthPruning(Context) &&
+      namesExist(Automata, Context))
+    Program.EntryFunction = findEntry(Context, "main", Reason);
+  const ReachableScope Reachable(Context);
+  normalizeDialect(Unit);
+  if (Opts.Shapes == ShapesKind::None &&
+      mayExitWhenIdle(Automata,
+                      Given.HasLibrary && isWrittenForVerifiers(Context)))
+    exitAtIdleLoops(Unit);
+  const bool IsExecuted = !Given.hasModelLimits();
+  if (IsExecuted)
+    trapKernelAssembly(Unit);
+  Always.After += emitFallbacks(Context, IsExecuted);
 }
 
-std::string generateHarness(const ModelOptions &Given,
-                            const ASTContext &Context,
-                            const TokenBuffer &Tokens, Options &Opts,
-                            const LoadedAutomata &Automata, Replacements &Edits,
+std::string generateHarness(const Job &J, Options &Opts, Replacements &Edits,
                             std::string &Before) {
+  const ASTContext &Context = *J.Context;
   DiagnosticsEngine &Diags = Context.getDiagnostics();
-  Entry Main = Given.Main;
+  Entry Main = J.Models.Main;
   std::string Nearest, Reason;
   const FunctionDecl *F = findEntry(Context, Main.Function, Nearest);
   if (!F) {
@@ -186,14 +164,14 @@ std::string generateHarness(const ModelOptions &Given,
                            Opts.LoopAbstraction == LoopAbstractionKind::None;
   Opts.CannotLeak = !InputUsage(*F).MayAllocate;
   Main.ChecksExit =
-      !Given.ChecksReturn &&
-      llvm::any_of(Automata.all(), [&](const WovenAutomaton &A) {
+      !J.Models.ChecksReturn &&
+      llvm::any_of(J.Automata->all(), [&](const WovenAutomaton &A) {
         return matchesExit(*A.A) && !(Opts.CannotLeak && onlyChecksLeaks(*A.A));
       });
   if (!Main.Stated.empty()) {
     ModelDeclarations Declarations(Context);
     if (const Requirement *Unchecked =
-            checkRequirements(*F, Tokens, Main.Stated, Declarations, Edits))
+            checkRequirements(*F, *J.Tokens, Main.Stated, Declarations, Edits))
       Opts.UncheckedRequirement = "calls of " + Unchecked->Function +
                                   "() are not checked for its precondition";
     Before += Declarations.text().str();

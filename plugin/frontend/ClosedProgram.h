@@ -8,8 +8,7 @@
 #ifndef TRANSVER_FRONTEND_CLOSEDPROGRAM_H
 #define TRANSVER_FRONTEND_CLOSEDPROGRAM_H
 
-#include "frontend/LoadAutomata.h"
-#include "frontend/ModelOptions.h"
+#include "frontend/Job.h"
 #include "passes/entry/ExternalStubs.h"
 #include "passes/link/Models.h"
 #include "passes/link/Signals.h"
@@ -34,26 +33,19 @@ bool namesExist(const LoadedAutomata &Automata,
 
 /// Analyzes the program's use of signals. Signals are not modeled if an
 /// automaton could observe a handler's execution and not only its effects.
-Signals analyzeSignals(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                       const ModelOptions &Given,
-                       const LoadedAutomata &Automata, AroundProgram &Around);
+Signals analyzeSignals(const Job &J, AroundProgram &Around);
 
 /// Records in \p Program the rewrites that make implicit behavior explicit in
 /// the code: uninitialized reads, failing allocations, scanf formats, builtins
 /// and cleanup attributes. The helper functions that the rewritten code calls
-/// are added to \p Always.
-void makeEffectsExplicit(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                         const ModelOptions &Given, const Options &Opts,
-                         const LoadedAutomata &Automata, const ModelLibrary &W,
-                         UnitText &Program, AroundProgram &Always);
+/// are added to \p Always. This needs a large stack.
+void makeEffectsExplicit(const Job &J, const ModelLibrary &W, UnitText &Program,
+                         AroundProgram &Always);
 
 /// Returns the source of a main function that calls the function under check,
-/// Given.Main.Function, and adds the checks of stated preconditions to \p Edits and \p
+/// J.Models.Main.Function, and adds the checks of stated preconditions to \p Edits and \p
 /// Before. Returns an empty string after reporting an error.
-std::string generateHarness(const ModelOptions &Given,
-                            const clang::ASTContext &Context,
-                            const TokenBuffer &Tokens, Options &Opts,
-                            const LoadedAutomata &Automata, Replacements &Edits,
+std::string generateHarness(const Job &J, Options &Opts, Replacements &Edits,
                             std::string &Before);
 
 } // namespace transver

@@ -51,7 +51,7 @@ public:
   /// Each returns false if the job ends: it has reported an error, or a nested
   /// job has taken over.
   /// @{
-  // Prepare.cpp
+  // Prepare.cpp, UnitReader.cpp, Binding.cpp and LinkModels.cpp
   bool compileObject();
   bool linkUnits();
   bool reduceFirst();

@@ -153,12 +153,10 @@ static void addLinkDirectives(CompilerInstance &CI, const ModelLibrary &W,
                               llvm::ArrayRef<std::string> Own,
                               llvm::ArrayRef<UnitText> Units,
                               std::vector<std::string> &Lines) {
-  for (llvm::ArrayRef<std::string> Names :
-       {llvm::ArrayRef<std::string>(W.joined()),
-        llvm::ArrayRef<std::string>(Own)})
-    for (const std::string &Name : Names)
-      Lines.push_back(
-          c::quote("#pragma redefine_extname $0 __model_$0", Name).str());
+  for (const std::string &Name :
+       llvm::concat<const std::string>(W.joined(), Own))
+    Lines.push_back(
+        c::quote("#pragma redefine_extname $0 __model_$0", Name).str());
   for (const auto &[Macro, IsUndef] : CI.getPreprocessorOpts().Macros)
     if (StringRef Name = StringRef(Macro).take_until(
             [](char C) { return C == '=' || C == '('; });
@@ -170,34 +168,32 @@ static void addLinkDirectives(CompilerInstance &CI, const ModelLibrary &W,
 
 /// Links \p Program with the library models it needs and transforms the result
 /// with the options \p Then. If the linked program does not compile, retries
-/// without the model or stub that caused the error. The return value has the
-/// same meaning as for weaveWithModels().
-static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
-                         const TokenBuffer &Tokens, const ModelOptions &Given,
-                         Options Then,
-                         const std::shared_ptr<LoadedAutomata> &Automata,
-                         const std::string &Input, ModelLibrary &W,
+/// without the model or stub that caused the error. Returns true if no models
+/// were linked, so that \p J must transform the program itself.
+static bool linkAndWeave(Job &J, Options Then, ModelLibrary &W,
                          UnitText Program, AroundProgram Always,
                          llvm::SmallVectorImpl<StringRef> &Needed,
-                         llvm::ArrayRef<std::string> Own, bool HasBounds) {
-  DiagnosticsEngine &Diags = CI.getDiagnostics();
+                         llvm::ArrayRef<std::string> Own) {
+  ASTContext &Context = *J.Context;
+  const ModelOptions &Given = J.Models;
+  DiagnosticsEngine &Diags = J.CI.getDiagnostics();
   const bool HasEntry = Given.hasHarness();
   const std::vector<std::string> Undefinitions = Then.Undefinitions;
   std::string Reason;
-  Program.File = Input;
+  Program.File = J.Input;
   Program.IsWhole = true;
   // Pruning does not see the names in stated preconditions.
-  if (HasEntry && namesExist(*Automata, Context) && Given.Main.Stated.empty())
+  if (HasEntry && namesExist(*J.Automata, Context) && Given.Main.Stated.empty())
     Program.EntryFunction = findEntry(Context, Given.Main.Function, Reason);
   const UnitText Closed = Program;
   const auto Open = [&] {
     bool Good = false;
     compat::runOnThread(
-        StackBytes, [&] { Good = buildUnitText(Context, Tokens, Program); });
+        StackBytes, [&] { Good = buildUnitText(Context, *J.Tokens, Program); });
     return Good;
   };
   if (!Open())
-    return true;
+    return false;
   for (const FunctionDecl *Builtin : Program.VerifierBuiltins)
     Always.add(*Builtin, emitVerifierBuiltin(*Builtin));
   std::optional<PointerUses> Uses;
@@ -208,7 +204,7 @@ static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
     AroundProgram Around = Always;
     llvm::StringSet<> Done = NotAssumed;
     addAssumedBodies(*Context.getTranslationUnitDecl(), W.missing(), Uses,
-                     HasBounds, !HasEntry, Done, Around);
+                     Given.hasModelLimits(), !HasEntry, Done, Around);
     bool NeedsMore = false;
     const std::string Assumed = Around.Before + Around.After;
     const auto Require = [&](StringRef Name) {
@@ -226,26 +222,23 @@ static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
       continue;
     if (Own.empty() && Program.Rewritten.empty() && W.joined().empty() &&
         Around.Before.empty() && Around.After.empty() && !Program.EntryFunction)
-      return false;
-    if (!mergeUnits(Units, Text, Reason)) {
-      if (HasEntry)
-        error(Diags, Reason);
-      return HasEntry;
-    }
+      return true;
+    if (!mergeUnits(Units, Text, Reason))
+      return !HasEntry || J.fail(Reason);
     Text = Around.Before + Text + Around.After;
     Then.Undefinitions = Undefinitions;
     llvm::append_range(Then.Undefinitions, Program.Undefinitions);
-    addLinkDirectives(CI, W, Own, Units, Then.Undefinitions);
+    addLinkDirectives(J.CI, W, Own, Units, Then.Undefinitions);
     Then.IsPruned = Program.EntryFunction;
     LinkErrorFinder LinkError(*Diags.getClient());
     parseText(
-        CI, Text, unitName(Input),
+        J.CI, Text, unitName(J.Input),
         [&](CompilerInstance &Nested) {
-          return createTransformer(Nested, Then, Automata, Input, nullptr);
+          return createTransformer(Nested, Then, J.Automata, J.Input, nullptr);
         },
         &LinkError);
     if (!LinkError.Found)
-      return true;
+      return false;
     // Generated code has a pseudo file name that identifies the function at
     // fault: `<models>/f()` for the stub of f, and `<models>/f` for an input
     // function f.
@@ -264,32 +257,25 @@ static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
       Program = Closed;
       Program.EntryFunction = nullptr;
       if (!Open())
-        return true;
+        return false;
       continue;
     }
-    if (HasEntry) {
-      error(Diags, "cannot generate a harness for '" + Given.Main.Function +
-                       "': " + LinkError.Text);
-      return true;
-    }
+    if (HasEntry)
+      return J.fail("cannot generate a harness for '" + Given.Main.Function +
+                    "': " + LinkError.Text);
     diagnose(Diags, DiagnosticsEngine::Warning, {},
              "not using the library models: they conflict with the program "
              "(%0:%1: %2)")
         << LinkError.File << LinkError.Line << LinkError.Text;
-    return false;
+    return true;
   }
 }
 
-bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
-                     const TokenBuffer &Tokens, const ModelOptions &Given,
-                     const Options &Opts,
-                     const std::shared_ptr<LoadedAutomata> &Automata,
-                     const std::string &Input) {
-  DiagnosticsEngine &Diags = CI.getDiagnostics();
+bool Job::linkModels() {
   // Do not link models of these functions: the verification engines, the real
   // library and the automata all handle them exactly, without a loop.
   llvm::SmallVector<StringRef, 16> Without = {"memcpy", "memmove", "memset"};
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+  for (const Decl *D : Context->getTranslationUnitDecl()->decls())
     if (hasSignificantAsmLabel(*D))
       Without.push_back(cast<NamedDecl>(D)->getName());
   // With loop abstraction, do not link models of the scanf family either. The
@@ -297,10 +283,9 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   // arguments.
   if (Opts.LoopAbstraction != LoopAbstractionKind::None)
     Without.append(std::begin(FormattedInput), std::end(FormattedInput));
-  std::vector<std::string> Macros =
-      getModelMacros(Context, Given, Opts, *Automata);
+  std::vector<std::string> Macros = getModelMacros(*this);
   const auto IsNamed = [&](StringRef Name) {
-    return isReferencedIn(Context, Name);
+    return isReferencedIn(*Context, Name);
   };
   // Code that is added regardless of which models are linked.
   AroundProgram Always;
@@ -308,11 +293,11 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   // The shape analysis uses contracts for some functions, handles the arguments
   // of main and uninitialized variables itself, and does not support signals.
   const bool IsForShapes = Opts.Shapes != ShapesKind::None;
-  if (!Given.HasLibrary) {
+  if (!Models.HasLibrary) {
     Signals Come;
     Come.AreModeled = false;
     if (!IsForShapes)
-      Come = analyzeSignals(Context, Tokens, Given, *Automata, Always);
+      Come = analyzeSignals(*this, Always);
     Program.Passed = Come.Passed;
     if (Come.AreModeled && Come.MaxSignals)
       Always.After += emitHandlerDispatch(Come.Handlers);
@@ -326,41 +311,37 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       llvm::any_of(functionsOf(Trait::ChangesRoundingMode), IsNamed);
   if (Program.ChangesRounding)
     Macros.push_back("__MODEL_ROUNDS");
-  ModelLibrary W(Given.Directory, Without, Given.HasLibrary,
+  ModelLibrary W(Models.Directory, Without, Models.HasLibrary,
                  [&](StringRef Path) {
-                   return loadModel(CI, Given.Directory, Macros, Path);
+                   return loadModel(CI, Models.Directory, Macros, Path);
                  });
   std::string Reason;
-  if (!W.open(Reason)) {
-    error(Diags, Reason);
-    return true;
-  }
+  if (!W.open(Reason))
+    return fail(Reason);
   // Like a model, a contract is unavailable if the target's C library lacks its
   // headers.
   if (IsForShapes)
     for (StringRef File : ContractFiles)
-      (void)W.addModels(Given.Directory + "/contracts/" + File.str());
-  for (const std::string &File : Given.Models)
-    if (!W.addModels(File)) {
-      error(Diags, "the models in '" + File + "' do not compile");
-      return true;
-    }
-  makeEffectsExplicit(Context, Tokens, Given, Opts, *Automata, W, Program,
-                      Always);
+      (void)W.addModels(Models.Directory + "/contracts/" + File.str());
+  for (const std::string &File : Models.Models)
+    if (!W.addModels(File))
+      return fail("the models in '" + File + "' do not compile");
+  compat::runOnThread(StackBytes,
+                      [&] { makeEffectsExplicit(*this, W, Program, Always); });
   Options Then = Opts;
   // The program now makes its allocations fail itself.
-  Then.AllocationsFail &= !Given.AllMayFail;
-  const bool HasEntry = Given.hasHarness();
+  Then.AllocationsFail &= !Models.AllMayFail;
+  const bool HasEntry = Models.hasHarness();
   if (HasEntry) {
     Program.RenamedMain = RenamedMain;
-    Always.After = generateHarness(Given, Context, Tokens, Then, *Automata,
-                                   Program.Rewritten, Always.Before);
+    Always.After =
+        generateHarness(*this, Then, Program.Rewritten, Always.Before);
     if (Always.After.empty())
-      return true;
+      return false;
   }
   llvm::SmallVector<StringRef, 4> Needed;
-  if (const FunctionDecl *Main = findEntry(Context, "main", Reason);
-      Main && !HasEntry && !Given.HasLibrary && !IsForShapes &&
+  if (const FunctionDecl *Main = findEntry(*Context, "main", Reason);
+      Main && !HasEntry && !Models.HasLibrary && !IsForShapes &&
       readsArguments(*Main)) {
     Program.RenamedMain = RenamedMain;
     Always.After += emitMainWithArguments(*Main, "main", RenamedMain);
@@ -371,17 +352,15 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   if (HasSignals)
     Needed.push_back(DeliverSignals);
   const std::vector<std::string> Own =
-      findOverriddenLibraryFunctions(Context, W);
+      findOverriddenLibraryFunctions(*Context, W);
   if (!HasEntry && Needed.empty() && Own.empty() &&
       Program.AddedInitializers.empty() && Program.Redirects.empty() &&
       Program.Passed.empty() && Program.Rewritten.empty() &&
       !Program.EntryFunction && Always.Before.empty() && Always.After.empty() &&
-      !mayNeedModels(*Context.getTranslationUnitDecl(), W))
-    return false;
-
-  return linkAndWeave(CI, Context, Tokens, Given, std::move(Then), Automata,
-                      Input, W, std::move(Program), std::move(Always), Needed,
-                      Own, Given.hasModelLimits());
+      !mayNeedModels(*Context->getTranslationUnitDecl(), W))
+    return true;
+  return linkAndWeave(*this, std::move(Then), W, std::move(Program),
+                      std::move(Always), Needed, Own);
 }
 
 } // namespace transver

@@ -21,12 +21,12 @@ struct LoadedAutomata {
     std::string Property; ///< name of the built-in property; empty for a file
     SourceText Text;
     ParsedAutomata Parsed;
-    /// Parsed may still mention the program's macros (Binding.h).
+    /// Parsed may still mention the program's macros (Binding.cpp).
     bool IsUnbound = false;
     bool IsCustom = false; ///< The user wrote or changed Text.
   };
   std::vector<std::unique_ptr<Entry>> Entries;
-  /// The names of the original translation units (Binding.h).
+  /// The names of the original translation units (Binding.cpp).
   ProgramNames Names;
 
   /// The options of the second stage, if there is one (SecondStage.h).

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "frontend/LoadModels.h"
-#include "frontend/Job.h"
 #include "frontend/UnitCache.h"
 #include "frontend/Units.h"
 #include "output/Object.h"
@@ -17,10 +16,10 @@ using namespace clang;
 
 namespace transver {
 
-std::vector<std::string> getModelMacros(ASTContext &Context,
-                                        const ModelOptions &Given,
-                                        const Options &Opts,
-                                        const LoadedAutomata &Automata) {
+std::vector<std::string> getModelMacros(const Job &J) {
+  ASTContext &Context = *J.Context;
+  const ModelOptions &Given = J.Models;
+  const Options &Opts = J.Opts;
   std::vector<std::string> Macros = Given.Macros;
   if (Opts.Avoids & AvoidThreads)
     Macros.push_back("__MODEL_TAKES_TURNS");
@@ -34,7 +33,8 @@ std::vector<std::string> getModelMacros(ASTContext &Context,
   if (Given.hasModelLimits())
     Macros.push_back("__MODEL_HAS_BOUNDS");
   if (const LoopAbstractionKind Abstraction =
-          Automata.Then ? Automata.Then->LoopAbstraction : Opts.LoopAbstraction;
+          J.Automata->Then ? J.Automata->Then->LoopAbstraction
+                           : Opts.LoopAbstraction;
       Abstraction == LoopAbstractionKind::Induction ||
       Abstraction == LoopAbstractionKind::Search ||
       Abstraction == LoopAbstractionKind::Exact)

@@ -4,18 +4,14 @@
 #ifndef TRANSVER_FRONTEND_LOADMODELS_H
 #define TRANSVER_FRONTEND_LOADMODELS_H
 
-#include "frontend/LoadAutomata.h"
-#include "frontend/ModelOptions.h"
+#include "frontend/Job.h"
 #include "passes/link/UnitText.h"
 #include "clang/Frontend/CompilerInstance.h"
 
 namespace transver {
 
-/// Returns the macros that configure the models for these options.
-std::vector<std::string> getModelMacros(clang::ASTContext &Context,
-                                        const ModelOptions &Given,
-                                        const Options &Opts,
-                                        const LoadedAutomata &Automata);
+/// Returns the macros that configure the models for \p J.
+std::vector<std::string> getModelMacros(const Job &J);
 
 /// Parses the file \p Path of the models in \p Directory, or takes it from another
 /// run (UnitCache.h). Returns null if it does not compile.

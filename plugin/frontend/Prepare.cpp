@@ -1,10 +1,8 @@
 //===- Prepare.cpp - The stages that assemble the program -----------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "frontend/Binding.h"
 #include "frontend/Job.h"
 #include "output/Object.h"
-#include "support/Compat.h"
 
 using namespace clang;
 
@@ -31,16 +29,6 @@ bool Job::compileObject() {
   return false;
 }
 
-bool Job::linkUnits() {
-  std::vector<FrontendInputFile> Inputs = {currentInput(CI)};
-  const InputKind Kind = Inputs[0].getKind();
-  for (const std::string &File : Opts.With)
-    Inputs.emplace_back(File, InputKind(Kind.getLanguage(), Kind.getFormat(),
-                                        compat::endsWith(File, ".i")));
-  Replacement = compileLinkedUnits(CI, Inputs, *Automata, Opts);
-  return true;
-}
-
 /// Replaces the input by its residual program, into which this job weaves.
 bool Job::reduceFirst() {
   Options First = Opts;
@@ -63,12 +51,6 @@ bool Job::reduceFirst() {
                               Input, &Text));
       });
   return true;
-}
-
-bool Job::bindNames() { return bindAutomata(CI, *Automata, Opts); }
-
-bool Job::linkModels() {
-  return !weaveWithModels(CI, *Context, *Tokens, Models, Opts, Automata, Input);
 }
 
 bool Job::rejectUnsupported() {

@@ -1,7 +1,7 @@
 //===- UnitReader.cpp - Parsing a unit for linking ------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "frontend/Binding.h"
+#include "frontend/Job.h"
 #include "frontend/UnitCache.h"
 #include "frontend/Units.h"
 #include "output/Object.h"
@@ -130,12 +130,19 @@ std::string linkedUnitsKey(CompilerInstance &CI,
 
 } // namespace
 
-std::unique_ptr<ASTConsumer>
-compileLinkedUnits(CompilerInstance &CI, ArrayRef<FrontendInputFile> Inputs,
-                   LoadedAutomata &Automata, Options &Opts) {
-  const std::string Key = linkedUnitsKey(CI, Inputs, Automata);
+/// Links the units, or takes the result from an earlier run (UnitCache.h), and makes
+/// CI parse it. Adds their `#undef` lines to Opts, because no token buffer records them.
+bool Job::linkUnits() {
+  std::vector<FrontendInputFile> Inputs = {currentInput(CI)};
+  const InputKind Kind = Inputs[0].getKind();
+  for (const std::string &File : Opts.With)
+    Inputs.emplace_back(File, InputKind(Kind.getLanguage(), Kind.getFormat(),
+                                        compat::endsWith(File, ".i")));
+  const std::string Key = linkedUnitsKey(CI, Inputs, *Automata);
   const auto Join = [&](UnitParser Parse, std::string &Text) {
-    const auto Link = [&] { return parseAndLink(CI, Inputs, Automata, Parse); };
+    const auto Link = [&] {
+      return parseAndLink(CI, Inputs, *Automata, Parse);
+    };
     const std::unique_ptr<UnitText> Linked =
         Key.empty() ? Link() : getCachedUnit(Key, Link);
     if (!Linked)
@@ -146,7 +153,8 @@ compileLinkedUnits(CompilerInstance &CI, ArrayRef<FrontendInputFile> Inputs,
         Opts.Undefinitions.push_back(Line);
     return true;
   };
-  return compileJoined(CI, Inputs.front(), Automata.files(), Join);
+  Replacement = compileJoined(CI, Inputs.front(), Automata->files(), Join);
+  return true;
 }
 
 void finishParsing(ASTContext &Context, TokenBuffer &Tokens) {

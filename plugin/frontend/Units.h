@@ -37,28 +37,17 @@ void finishParsing(clang::ASTContext &Context, TokenBuffer &Tokens);
 std::unique_ptr<clang::ASTConsumer>
 createUnitTextBuilder(clang::CompilerInstance &CI, UnitText &Unit);
 
-/// Links \p Inputs, or takes the result from an earlier run (UnitCache.h), and makes
-/// \p CI parse it. Adds the units' `#undef` lines to \p Opts, because no token
-/// buffer records them.
+/// Extends \p Consumer, which turns the unit of \p CI into preprocessed text,
+/// to first record the unit's names for \p Automata.
 std::unique_ptr<clang::ASTConsumer>
-compileLinkedUnits(clang::CompilerInstance &CI,
-                   llvm::ArrayRef<clang::FrontendInputFile> Inputs,
-                   LoadedAutomata &Automata, Options &Opts);
+recordingNames(clang::CompilerInstance &CI, LoadedAutomata &Automata,
+               std::unique_ptr<clang::ASTConsumer> Consumer);
 
 /// If \p Runs names an earlier version of the program (option base=), parses
 /// that file with the settings that \p CI uses for \p Input and stores its
 /// control-flow automata in \p Runs. Returns false after reporting an error.
 bool readBase(clang::CompilerInstance &CI,
               const clang::FrontendInputFile &Input, Covered &Runs);
-
-/// Links the program that CI has parsed with the models it needs, and
-/// transforms the result. Returns false if no models were linked; the caller
-/// must then transform the program itself.
-bool weaveWithModels(clang::CompilerInstance &CI, clang::ASTContext &Context,
-                     const TokenBuffer &Tokens, const ModelOptions &ModelOpts,
-                     const Options &Opts,
-                     const std::shared_ptr<LoadedAutomata> &Automata,
-                     const std::string &Input);
 
 } // namespace transver
 

@@ -1,8 +1,14 @@
 //===- Aborts.cpp - abort() as a failed assertion -------------------------===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// A project's own `CHECK(n > 0)` or `default: abort();` is an assertion by
+// another name. Each direct call of abort() is redirected to a wrapper that fails
+// as assert() does, so that all engines and replays treat the two alike. In a
+// verification task, abort() only ends an execution.
+//
+//===----------------------------------------------------------------------===//
 
-#include "passes/link/Aborts.h"
-#include "passes/link/Added.h"
+#include "passes/link/Rewrites.h"
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ast/Children.h"
@@ -20,10 +26,10 @@ static bool callsAbort(const CallExpr &Call) {
          isa<DeclRefExpr>(Call.getCallee()->IgnoreParenImpCasts());
 }
 
-void redirectAborts(ASTContext &Context, bool IsAssertion, bool MayGiveUp,
-                    std::string &Functions, CallRedirects &Redirects) {
+void redirectAborts(RewrittenUnit &Unit, bool IsAssertion, bool MayGiveUp) {
+  CallRedirects &Redirects = Unit.Program.Redirects;
   std::vector<SourceLocation> Calls;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
+  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->getIdentifier())
       continue;
@@ -38,11 +44,12 @@ void redirectAborts(ASTContext &Context, bool IsAssertion, bool MayGiveUp,
       });
   }
   for (const SourceLocation At : Calls) {
-    const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(At);
+    const PresumedLoc Place =
+        Unit.Context.getSourceManager().getPresumedLoc(At);
     const std::string Name =
         "__model_abort_" + std::to_string(Redirects.size() + 1);
     const Code File = c::literal(Place.getFilename());
-    Functions +=
+    Unit.Before +=
         c::statements(
             "# $0 $1\n__attribute__((noreturn)) static void $2(void) { $3$4 "
             "}\n",

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/AllocationFailures.h"
-#include "passes/link/Added.h"
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ast/Children.h"
@@ -128,24 +127,11 @@ bool continuesNormally(const CFGBlock *From, const FunctionDecl &F,
   return false;
 }
 
-/// Whether \p F contains `P = realloc(P, n)`. This avoids building a CFG for
-/// most functions.
-bool hasSelfRealloc(const FunctionDecl &F, const ASTContext &Context) {
-  struct Finder : Visitor {
-    const ASTContext *Context = nullptr;
-    bool IsFound = false;
-    bool VisitBinaryOperator(BinaryOperator *E) override {
-      return !(IsFound |= matchSelfRealloc(E, *Context) != nullptr);
-    }
-  } Find;
-  Find.Context = &Context;
-  Find.TraverseStmt(F.getBody());
-  return Find.IsFound;
-}
-
 void find(const FunctionDecl &F, ASTContext &Context,
           std::vector<AllocatorUse> &Calls) {
-  if (!hasSelfRealloc(F, Context))
+  // This avoids building a CFG for most functions.
+  if (!anyIn(F.getBody(),
+             [&](const Stmt *S) { return matchSelfRealloc(S, Context); }))
     return;
   CFG::BuildOptions Options;
   Options.setAlwaysAdd(Stmt::BinaryOperatorClass);
@@ -167,13 +153,12 @@ void find(const FunctionDecl &F, ASTContext &Context,
     }
 }
 
-/// Appends to \p Functions wrappers that nondeterministically return null, and
-/// returns the redirections of \p Uses to them. They run the statement \p OnFailure.
-CallRedirects emitFailingWrappers(llvm::ArrayRef<AllocatorUse> Uses,
-                                  StringRef OnFailure,
-                                  const ASTContext &Context,
-                                  std::string &Functions) {
-  CallRedirects All;
+/// Redirects \p Uses to wrappers that nondeterministically run the statement
+/// \p OnFailure and return null.
+void emitFailingWrappers(RewrittenUnit &Unit, llvm::ArrayRef<AllocatorUse> Uses,
+                         StringRef OnFailure) {
+  const ASTContext &Context = Unit.Context;
+  CallRedirects &All = Unit.Program.Redirects;
   llvm::StringSet<> Declared;
   const FunctionDecl *Errno = functionNamed("__errno_location", Context);
   const StringRef SetErrno =
@@ -200,24 +185,24 @@ CallRedirects emitFailingWrappers(llvm::ArrayRef<AllocatorUse> Uses,
           declare(Use.Arguments[I].getCanonicalType(), Each, Context));
       Arguments.push_back(Each);
     }
-    if (Declared.insert(Real).second)
-      Functions += c::statements("$0$1extern $2$3;\n",
-                                 modelLineMarker("=" + Real + "()"),
-                                 added("fails", {{"FAILS", Fails},
-                                                 {"ERRNO", SetErrno},
-                                                 {"MARK", OnFailure}}),
-                                 Result, c::call(Real, Parameters))
-                       .str();
+    if (Declared.insert(Real).second) {
+      Unit.addHelper(
+          "=" + Real + "()", "fails",
+          {{"FAILS", Fails}, {"ERRNO", SetErrno}, {"MARK", OnFailure}});
+      Unit.Before +=
+          c::statements("extern $0$1;\n", Result, c::call(Real, Parameters))
+              .str();
+    }
     // The line marker attributes the allocation to the line of the original
     // call.
     const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(At);
-    Functions += c::statements(
-                     "# $0 $1\nstatic $2$3 { return $4() ? (void *)0 : $5; }\n",
-                     Place.getLine(), c::literal(Place.getFilename()), Result,
-                     c::call(Name, Parameters), Fails, c::call(Real, Arguments))
-                     .str();
+    Unit.Before +=
+        c::statements(
+            "# $0 $1\nstatic $2$3 { return $4() ? (void *)0 : $5; }\n",
+            Place.getLine(), c::literal(Place.getFilename()), Result,
+            c::call(Name, Parameters), Fails, c::call(Real, Arguments))
+            .str();
   }
-  return All;
 }
 
 /// Returns true if \p Condition holds whenever some pointer is null.
@@ -289,24 +274,23 @@ bool hasCleanups(const FunctionDecl &F) {
 
 } // namespace
 
-CallRedirects injectReallocFailures(ASTContext &Context,
-                                    std::string &Functions) {
+void injectReallocFailures(RewrittenUnit &Unit) {
+  ASTContext &Context = Unit.Context;
   std::vector<AllocatorUse> Calls;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D)) {
       if (isVerifierIntrinsic(*F) ||
           (F->getIdentifier() &&
            compat::startsWith(F->getName(), "__VERIFIER_")))
-        return {}; // Verification tasks assume that allocations succeed.
+        return; // Verification tasks assume that allocations succeed.
       if (F->doesThisDeclarationHaveABody())
         find(*F, Context, Calls);
     }
-  return emitFailingWrappers(Calls, /*OnFailure=*/"", Context, Functions);
+  emitFailingWrappers(Unit, Calls, /*OnFailure=*/"");
 }
 
-CallRedirects
-injectAllocationFailures(ASTContext &Context, std::string &Functions,
-                         llvm::function_ref<bool(StringRef)> GetsBody) {
+void injectAllocationFailures(RewrittenUnit &Unit,
+                              llvm::function_ref<bool(StringRef)> GetsBody) {
   struct Finder : Visitor {
     llvm::function_ref<bool(StringRef)> GetsBody;
     llvm::MapVector<const Expr *, AllocatorUse> Uses;
@@ -339,11 +323,10 @@ injectAllocationFailures(ASTContext &Context, std::string &Functions,
     }
   } Find;
   Find.GetsBody = GetsBody;
-  Find.TraverseDecl(Context.getTranslationUnitDecl());
-  return emitFailingWrappers(
-      llvm::to_vector<8>(llvm::make_second_range(Find.Uses)),
-      "extern void __model_runs_out(void); __model_runs_out();", Context,
-      Functions);
+  Find.TraverseDecl(Unit.Context.getTranslationUnitDecl());
+  emitFailingWrappers(
+      Unit, llvm::to_vector<8>(llvm::make_second_range(Find.Uses)),
+      "extern void __model_runs_out(void); __model_runs_out();");
 }
 
 bool hasExitHandlers(const ASTContext &Context) {
@@ -356,8 +339,9 @@ bool hasExitHandlers(const ASTContext &Context) {
       });
 }
 
-void excuseGivingUp(ASTContext &Context, std::string &Functions,
-                    PassedValues &Passed) {
+void excuseGivingUp(RewrittenUnit &Unit) {
+  ASTContext &Context = Unit.Context;
+  PassedValues &Passed = Unit.Program.Passed;
   const bool ExcusesExit = !hasExitHandlers(Context);
   const size_t Before = Passed.size();
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
@@ -368,7 +352,7 @@ void excuseGivingUp(ASTContext &Context, std::string &Functions,
                        !hasCleanups(*F)}
           .visit(F->getBody(), /*IsAfterNullTest=*/false);
   if (Passed.size() != Before)
-    Functions += c::paste({modelLineMarker("exit"), added("ends")}).str();
+    Unit.addHelper("exit", "ends");
 }
 
 } // namespace transver

@@ -10,7 +10,7 @@
 // which discards the execution if an allocation has failed in it. Every fault before
 // that call still counts. The ways out are:
 //
-//   - abort() (Aborts.h) and a failed assertion;
+//   - abort() (Aborts.cpp) and a failed assertion;
 //   - exit() or a return from main(), if the status is not zero, or if the nearest
 //     enclosing `if` tests whether a pointer is null.
 //
@@ -26,22 +26,18 @@
 #ifndef TRANSVER_PASSES_LINK_ALLOCATIONFAILURES_H
 #define TRANSVER_PASSES_LINK_ALLOCATIONFAILURES_H
 
-#include "passes/link/UnitText.h"
+#include "passes/link/Rewrites.h"
 
 namespace transver {
 
 /// Lets calls of the form `p = realloc(p, n)` fail if the program tests for
-/// that failure and continues. Returns the redirections of these calls to
-/// failing wrappers, and appends the wrappers to \p Functions, which must be
-/// placed before the translation unit.
-CallRedirects injectReallocFailures(clang::ASTContext &Context,
-                                    std::string &Functions);
+/// that failure and continues.
+void injectReallocFailures(RewrittenUnit &Unit);
 
 /// Lets every allocation function fail, also through a pointer, except for the
 /// functions for which \p GetsBody returns true because they have a model.
-CallRedirects
-injectAllocationFailures(clang::ASTContext &Context, std::string &Functions,
-                         llvm::function_ref<bool(llvm::StringRef)> GetsBody);
+void injectAllocationFailures(
+    RewrittenUnit &Unit, llvm::function_ref<bool(llvm::StringRef)> GetsBody);
 
 /// The models that note a failed allocation, and that discard the execution after
 /// one (utils/models/allocation.c).
@@ -51,10 +47,8 @@ inline const llvm::StringRef OutOfMemoryHelpers[] = {"__model_runs_out",
 /// Returns true if the program may have code that runs after exit().
 bool hasExitHandlers(const clang::ASTContext &Context);
 
-/// Adds the calls to \p Passed, and the functions that make them to \p Functions,
-/// which must be placed before the translation unit.
-void excuseGivingUp(clang::ASTContext &Context, std::string &Functions,
-                    PassedValues &Passed);
+/// Makes each way out call the model.
+void excuseGivingUp(RewrittenUnit &Unit);
 
 } // namespace transver
 

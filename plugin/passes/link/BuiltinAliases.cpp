@@ -1,7 +1,13 @@
 //===- BuiltinAliases.cpp - Builtin names of library functions ------------===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// A compiler treats `__builtin_memcpy` as `memcpy`, but verifiers treat it as
+// an unknown function. Such calls are therefore redirected to the library
+// function.
+//
+//===----------------------------------------------------------------------===//
 
-#include "passes/link/BuiltinAliases.h"
+#include "passes/link/Rewrites.h"
 #include "support/Compat.h"
 #include "support/Types.h"
 #include "support/ast/Visitor.h"
@@ -15,9 +21,7 @@ namespace {
 
 class BuiltinAliasFinder : public Visitor {
 public:
-  BuiltinAliasFinder(ASTContext &Context, std::string &Functions,
-                     CallRedirects &Calls)
-      : Context(Context), Functions(Functions), Calls(Calls) {}
+  explicit BuiltinAliasFinder(RewrittenUnit &Unit) : Unit(Unit) {}
 
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();
@@ -38,26 +42,23 @@ public:
     if (!Known.empty() && !isa<FunctionDecl>(*Known.begin()))
       return true;
     if (Known.empty() && Declared.insert(Name).second)
-      Functions +=
+      Unit.Before +=
           c::statements("$0\n", declarationOf(*F, Name, Context)).str();
-    Calls.emplace_back(Call->getCallee()->IgnoreParenImpCasts()->getBeginLoc(),
-                       Name.str());
+    Unit.Program.Redirects.emplace_back(
+        Call->getCallee()->IgnoreParenImpCasts()->getBeginLoc(), Name.str());
     return true;
   }
 
 private:
-  ASTContext &Context;
-  std::string &Functions;
-  CallRedirects &Calls;
+  RewrittenUnit &Unit;
+  ASTContext &Context = Unit.Context;
   llvm::StringSet<> Declared;
 };
 
 } // namespace
 
-void redirectBuiltinAliases(ASTContext &Context, std::string &Functions,
-                            CallRedirects &Calls) {
-  BuiltinAliasFinder(Context, Functions, Calls)
-      .TraverseDecl(Context.getTranslationUnitDecl());
+void redirectBuiltinAliases(RewrittenUnit &Unit) {
+  BuiltinAliasFinder(Unit).TraverseDecl(Unit.Context.getTranslationUnitDecl());
 }
 
 } // namespace transver

@@ -1,7 +1,15 @@
 //===- Cleanups.cpp - Explicit calls of cleanup functions -----------------===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// Verifiers ignore `__attribute__((cleanup(f)))`, and no CFA edge represents
+// the call. The attribute is therefore replaced by a call of f at every exit
+// from the variable's scope:
+//
+//     { T v; ... if (c) { int r = E; f(&v); return r; } ... f(&v); }
+//
+//===----------------------------------------------------------------------===//
 
-#include "passes/link/Cleanups.h"
+#include "passes/link/Rewrites.h"
 #include "support/Types.h"
 #include "support/source/Ranges.h"
 #include "clang/AST/Attr.h"
@@ -174,24 +182,22 @@ void CleanupWriter::walk(const Stmt *S, const Stmt *Scope, const Stmt *Broken,
 
 } // namespace
 
-Replacements lowerCleanups(ASTContext &Context, const TokenBuffer &Tokens) {
-  Replacements All;
+void lowerCleanups(RewrittenUnit &Unit) {
   // With -fexceptions, cleanups also run when a thread exits or is canceled.
-  if (Context.getLangOpts().Exceptions)
-    return All;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
+  if (Unit.Context.getLangOpts().Exceptions)
+    return;
+  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->doesThisDeclarationHaveABody() ||
         llvm::none_of(F->decls(), [](const Decl *Local) {
           return Local->hasAttr<CleanupAttr>();
         }))
       continue;
-    CleanupWriter Writer(*F, Tokens);
+    CleanupWriter Writer(*F, Unit.Tokens);
     Writer.walk(F->getBody(), nullptr, nullptr, nullptr);
     if (Writer.IsExact)
-      llvm::append_range(All, Writer.Made);
+      llvm::append_range(Unit.Program.Rewritten, Writer.Made);
   }
-  return All;
 }
 
 } // namespace transver

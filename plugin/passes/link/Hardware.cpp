@@ -1,12 +1,23 @@
 //===- Hardware.cpp - The environment of bare-metal programs --------------===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// Rewrites firmware so that verifiers, and executions without the device, see
+// what the hardware and interrupt handlers may do:
+//
+// - A read of a volatile object yields an input. Local variables whose address
+//   is not taken are ordinary memory.
+// - A volatile access to a numeric address goes to a scratch object.
+// - Assembly code without an effect on memory is removed, and its outputs are
+//   inputs.
+//
+//===----------------------------------------------------------------------===//
 
-#include "passes/link/Hardware.h"
-#include "passes/link/Added.h"
+#include "passes/link/Rewrites.h"
 #include "shared/Targets.h"
 #include "support/Inputs.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/Basic/TargetInfo.h"
@@ -82,14 +93,11 @@ struct HardwareUses : Visitor {
           Union && Union->isUnion())
         for (const FieldDecl *Field : Union->fields())
           ExposesAddresses |= Field->getType()->isPointerType();
-    if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isAssignmentOp())
-      noteAccess(*B, *B->getLHS());
-    if (const auto *U = dyn_cast<UnaryOperator>(S)) {
-      if (U->isIncrementDecrementOp())
-        noteAccess(*U, *U->getSubExpr());
-      else if (U->getOpcode() == UO_AddrOf)
-        noteAddress(*U, *U->getSubExpr());
-    }
+    if (const Expr *Target = targetOf(S))
+      noteAccess(*cast<Expr>(S), *Target);
+    if (const auto *U = dyn_cast<UnaryOperator>(S);
+        U && U->getOpcode() == UO_AddrOf)
+      noteAddress(*U, *U->getSubExpr());
     return true;
   }
 
@@ -135,10 +143,8 @@ struct HardwareUses : Visitor {
 
 class HardwareRewriter {
 public:
-  HardwareRewriter(ASTContext &Context, const TokenBuffer &Tokens,
-                   bool HasBounds, std::string &Functions, Replacements &Edits)
-      : Context(Context), Tokens(Tokens), HasBounds(HasBounds),
-        Functions(Functions), Edits(Edits), Uses(Context) {}
+  HardwareRewriter(RewrittenUnit &Unit, bool HasBounds)
+      : Unit(Unit), HasBounds(HasBounds) {}
 
   void run() {
     Uses.TraverseDecl(Context.getTranslationUnitDecl());
@@ -152,13 +158,6 @@ public:
   }
 
 private:
-  Code text(const Stmt &S) const {
-    return c::tokens(Tokens.rangeOf(S.getSourceRange()));
-  }
-  void replace(const Stmt &S, const Code &New) {
-    Edits.emplace_back(Tokens.rangeOf(S.getSourceRange()), New);
-  }
-
   /// Instantiates \p Part of added.c, unless an equal helper exists, and
   /// returns its name. Messages omit the calls of functions with such a name.
   std::string helper(StringRef Part, std::vector<c::Substitution> With = {},
@@ -169,7 +168,7 @@ private:
     const std::string Placeholder = Part.upper();
     With.push_back({Placeholder, Known->second});
     if (IsNew)
-      Functions += c::paste({modelLineMarker(File), added(Part, With)}).str();
+      Unit.addHelper(File, Part, With);
     return Known->second;
   }
 
@@ -218,19 +217,21 @@ private:
     if (!hasInput(LValue.getType()) ||
         (!IsLoad && !IsPure && LValue.refersToBitField())) {
       if (HasBounds)
-        replace(Operation,
-                c::quote("($0(), $1)", helper("unmodeled"), text(Operation)));
+        Unit.replace(Operation, c::quote("($0(), $1)", helper("unmodeled"),
+                                         Unit.tokensOf(Operation)));
       return;
     }
     redirect(*Object);
     if (IsLoad)
-      replace(LValue, inputFor(LValue));
+      Unit.replace(LValue, inputFor(LValue));
     else if (IsPure)
-      replace(Operation, c::quote("($0 = $1, $2)", text(LValue),
-                                  inputFor(LValue), text(Operation)));
+      Unit.replace(Operation,
+                   c::quote("($0 = $1, $2)", Unit.tokensOf(LValue),
+                            inputFor(LValue), Unit.tokensOf(Operation)));
     else
-      replace(LValue, c::quote("(*$0(&$1))", inputHelper("refresh", LValue),
-                               text(LValue)));
+      Unit.replace(LValue,
+                   c::quote("(*$0(&$1))", inputHelper("refresh", LValue),
+                            Unit.tokensOf(LValue)));
   }
 
   /// Returns code that reads \p LValue, and yields any value that it can hold.
@@ -242,7 +243,7 @@ private:
                                        .getZExtValue()
                                  : 0;
     if (!Field || Width >= Context.getIntWidth(T))
-      return c::call(inputHelper("read", LValue), text(LValue));
+      return c::call(inputHelper("read", LValue), Unit.tokensOf(LValue));
     const QualType Promoted =
         Context.isPromotableBitField(const_cast<Expr *>(&LValue));
     const bool IsSigned = T->isSignedIntegerType();
@@ -252,7 +253,7 @@ private:
             {{"PROMOTED", typeName(Promoted.isNull() ? T : Promoted, Context)},
              {"WIDTH", std::to_string(Width - IsSigned)},
              {"SIGN", IsSigned ? "-1" : "0"}}),
-        text(LValue));
+        Unit.tokensOf(LValue));
   }
 
   /// Returns the substitutions that declare a scratch object for a \p T.
@@ -287,18 +288,21 @@ private:
       return;
     std::vector<c::Substitution> With = scratchFor(T);
     if (const Expr *Number = deviceAddress(Pointer, Offsets)) {
-      replace(*Number, c::call(helper("register", With), text(*Number)));
+      Unit.replace(*Number,
+                   c::call(helper("register", With), Unit.tokensOf(*Number)));
       for (const Expr *Offset : Offsets)
-        replace(*Offset, c::quote("$0(($1))", helper("offset"), text(*Offset)));
+        Unit.replace(*Offset, c::quote("$0(($1))", helper("offset"),
+                                       Unit.tokensOf(*Offset)));
     } else if (Offsets.empty() && !Uses.Devices.empty() &&
                isNameable(Pointer->getType())) {
       Codes Tests;
       for (const uint64_t Address : Uses.Devices)
         Tests.push_back("p == (void *)" + std::to_string(Address) + "ull");
       With.push_back({"NUMERIC", c::list(Tests, " || ")});
-      replace(*Pointer,
-              c::quote("(($0)$1($2))", declare(Pointer->getType(), "", Context),
-                       helper("device", With), text(*Pointer)));
+      Unit.replace(*Pointer,
+                   c::quote("(($0)$1($2))",
+                            declare(Pointer->getType(), "", Context),
+                            helper("device", With), Unit.tokensOf(*Pointer)));
     }
   }
 
@@ -336,62 +340,57 @@ private:
       return;
     Codes Steps = {"(void)0"};
     for (unsigned I = 0; I < S.getNumInputs(); ++I)
-      Steps.push_back(c::quote("(void)($0)", text(*S.getInputExpr(I))));
+      Steps.push_back(
+          c::quote("(void)($0)", Unit.tokensOf(*S.getInputExpr(I))));
     for (unsigned I = 0; I < S.getNumOutputs(); ++I) {
       const Expr &Output = *S.getOutputExpr(I);
       if (!hasInput(Output.getType()))
         return;
-      Steps.push_back(
-          c::quote("$0 = $1(0)", text(Output), inputHelper("read", Output)));
+      Steps.push_back(c::quote("$0 = $1(0)", Unit.tokensOf(Output),
+                               inputHelper("read", Output)));
     }
-    replace(S, c::list(Steps, ", "));
+    Unit.replace(S, c::list(Steps, ", "));
   }
 
-  ASTContext &Context;
-  const TokenBuffer &Tokens;
+  RewrittenUnit &Unit;
+  ASTContext &Context = Unit.Context;
   const bool HasBounds;
-  std::string &Functions;
-  Replacements &Edits;
-  HardwareUses Uses;
+  HardwareUses Uses{Context};
   llvm::StringMap<std::string> Helpers; ///< The name for each definition.
 };
 
 struct DataModelSpeller : Visitor {
-  DataModelSpeller(const TokenBuffer &Tokens, Replacements &Edits)
-      : Tokens(Tokens), Edits(Edits) {}
+  explicit DataModelSpeller(RewrittenUnit &Unit) : Unit(Unit) {}
 
   bool VisitNamedDecl(NamedDecl *D) override {
     if (const auto *Enum = dyn_cast<EnumDecl>(D);
         PacksEnums && Enum && Enum->isThisDeclarationADefinition())
-      Edits.emplace_back(Tokens.rangeOf(SourceRange(Enum->getBeginLoc())),
-                         "enum __attribute__((__packed__))");
+      Unit.replace(Unit.Tokens.rangeOf(SourceRange(Enum->getBeginLoc())),
+                   "enum __attribute__((__packed__))");
     return true;
   }
   bool VisitStmt(Stmt *S) override {
     if (const auto *C = dyn_cast<CharacterLiteral>(S);
         C && C->getValue() > 127 && C->getValue() < 256 &&
         C->getType()->isSpecificBuiltinType(BuiltinType::Int))
-      Edits.emplace_back(Tokens.rangeOf(C->getSourceRange()), C->getValue());
+      Unit.replace(*C, C->getValue());
     return true;
   }
 
-  const TokenBuffer &Tokens;
-  Replacements &Edits;
+  RewrittenUnit &Unit;
   bool PacksEnums = false;
 };
 
 } // namespace
 
-void modelHardware(ASTContext &Context, const TokenBuffer &Tokens,
-                   bool HasBounds, std::string &Functions,
-                   Replacements &Edits) {
-  if (isBareMetal(Context.getTargetInfo().getTriple()))
-    HardwareRewriter(Context, Tokens, HasBounds, Functions, Edits).run();
+void modelHardware(RewrittenUnit &Unit, bool HasBounds) {
+  if (isBareMetal(Unit.Context.getTargetInfo().getTriple()))
+    HardwareRewriter(Unit, HasBounds).run();
 }
 
-void spellOutDataModel(ASTContext &Context, const TokenBuffer &Tokens,
-                       Replacements &Edits) {
-  DataModelSpeller Speller(Tokens, Edits);
+void spellOutDataModel(RewrittenUnit &Unit) {
+  const ASTContext &Context = Unit.Context;
+  DataModelSpeller Speller(Unit);
   Speller.PacksEnums = Context.getLangOpts().ShortEnums &&
                        isBareMetal(Context.getTargetInfo().getTriple());
   if (Speller.PacksEnums || !Context.getLangOpts().CharIsSigned)

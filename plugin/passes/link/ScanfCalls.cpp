@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/ScanfCalls.h"
-#include "passes/link/Added.h"
 #include "support/Compat.h"
 #include "support/Formats.h"
 #include "support/Inputs.h"
@@ -55,6 +54,12 @@ public:
       return !Type.empty();
     };
     const Length::Kind L = FS.getLengthModifier().getKind();
+    if (FS.getConversionSpecifier().isDoubleArg())
+      return Number(L == Length::None           ? "float"
+                    : L == Length::AsLong       ? "double"
+                    : L == Length::AsLongDouble ? "long double"
+                                                : "",
+                    "__VERIFIER_nondet_double()");
     switch (Kind) {
     case Conversion::nArg:
       UsesCount = true;
@@ -67,26 +72,13 @@ public:
     case Conversion::oArg:
       return Number(
           integer(L),
-          isLong(L)
+          compat::startsWith(integer(L), "long")
               ? c::quote("(sizeof($0) == 8 ? __VERIFIER_nondet_longlong() : "
                          "__VERIFIER_nondet_int())",
                          integer(L))
               : "__VERIFIER_nondet_int()");
     case Conversion::pArg:
       return Number("void *", "__VERIFIER_nondet_long()");
-    case Conversion::aArg:
-    case Conversion::AArg:
-    case Conversion::eArg:
-    case Conversion::EArg:
-    case Conversion::fArg:
-    case Conversion::FArg:
-    case Conversion::gArg:
-    case Conversion::GArg:
-      return Number(L == Length::None           ? "float"
-                    : L == Length::AsLong       ? "double"
-                    : L == Length::AsLongDouble ? "long double"
-                                                : "",
-                    "__VERIFIER_nondet_double()");
     case Conversion::cArg:
     case Conversion::sArg:
     case Conversion::ScanListArg: {
@@ -124,11 +116,6 @@ private:
     return c::statements("return $0;", NumAssigned ? Code(NumAssigned)
                                                    : "wanted < 0 ? -1 : 0");
   }
-  static bool isLong(Length::Kind L) {
-    return L == Length::AsLong || L == Length::AsLongLong ||
-           L == Length::AsIntMax || L == Length::AsSizeT ||
-           L == Length::AsPtrDiff || L == Length::AsQuad;
-  }
   static StringRef integer(Length::Kind L) {
     switch (L) {
     case Length::None:
@@ -161,8 +148,7 @@ private:
 
 class ScanFinder : public Visitor {
 public:
-  ScanFinder(ASTContext &Context, std::string &Functions, CallRedirects &Calls)
-      : Context(Context), Functions(Functions), Calls(Calls) {}
+  explicit ScanFinder(RewrittenUnit &Unit) : Unit(Unit) {}
 
   bool VisitCallExpr(CallExpr *Call) override {
     const auto *Name =
@@ -189,9 +175,10 @@ public:
         return true;
     const StringRef Text = Format->getString();
     Writer Statements(Text, NumPointers);
-    if (parseScanfFormat(Text, Context, [&](const auto &S, StringRef Spelling) {
-          return Statements.addConversion(S, Spelling);
-        }))
+    if (parseScanfFormat(Text, Unit.Context,
+                         [&](const auto &S, StringRef Spelling) {
+                           return Statements.addConversion(S, Spelling);
+                         }))
       write(*Name, Plain, NumPointers, Statements);
     return true;
   }
@@ -234,7 +221,7 @@ private:
                   IsInput ? "void *from = __model_input()"
                           : "(void)*(const char *)from",
                   Read);
-    Functions +=
+    Unit.Before +=
         c::statements("$0static int $1_reads($2) {\n"
                       "  int wanted = __VERIFIER_nondet_int();\n"
                       "  (void)wanted;\n"
@@ -250,22 +237,18 @@ private:
                                "const char *format", c::list(Parameters)}),
                       Around)
             .str();
-    Calls.emplace_back(Name.getLocation(), Function);
+    Unit.Program.Redirects.emplace_back(Name.getLocation(), Function);
   }
 
-  ASTContext &Context;
-  std::string &Functions;
-  CallRedirects &Calls;
+  RewrittenUnit &Unit;
   unsigned Count = 0;
   bool ReadsFiles = false;
 };
 
 } // namespace
 
-void specializeScans(ASTContext &Context, std::string &Functions,
-                     CallRedirects &Calls) {
-  ScanFinder(Context, Functions, Calls)
-      .TraverseDecl(Context.getTranslationUnitDecl());
+void specializeScans(RewrittenUnit &Unit) {
+  ScanFinder(Unit).TraverseDecl(Unit.Context.getTranslationUnitDecl());
 }
 
 } // namespace transver

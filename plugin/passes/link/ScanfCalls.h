@@ -23,15 +23,12 @@
 #ifndef TRANSVER_PASSES_LINK_SCANFCALLS_H
 #define TRANSVER_PASSES_LINK_SCANFCALLS_H
 
-#include "passes/link/UnitText.h"
+#include "passes/link/Rewrites.h"
 
 namespace transver {
 
-/// Appends the redirections of scanf, fscanf and sscanf calls with a supported
-/// constant format to \p Calls. The generated functions are appended to \p
-/// Functions, which must precede the unit.
-void specializeScans(clang::ASTContext &Context, std::string &Functions,
-                     CallRedirects &Calls);
+/// Redirects the calls of scanf, fscanf and sscanf with a supported constant format.
+void specializeScans(RewrittenUnit &Unit);
 
 /// The model helpers that the generated functions may call.
 inline const llvm::StringRef ScanHelpers[] = {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/Signals.h"
-#include "passes/link/Added.h"
+#include "passes/link/Rewrites.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"

@@ -1,7 +1,14 @@
 //===- StrengthReduction.cpp - Products in loop conditions ----------------===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// A SAT solver cannot show that `(a + 1) * b` equals `a * b + b`. If a loop
+// changes the factors of a product in its condition only by `++` and `--`, a
+// ghost variable can hold the product, and linear invariants can describe it.
+// The ghost wraps around where the product would overflow.
+//
+//===----------------------------------------------------------------------===//
 
-#include "passes/link/StrengthReduction.h"
+#include "passes/link/Rewrites.h"
 #include "support/Types.h"
 #include "support/ast/Children.h"
 #include "llvm/ADT/DenseSet.h"
@@ -14,9 +21,7 @@ namespace {
 /// Rewrites the loops of one function.
 class StrengthReducer {
 public:
-  StrengthReducer(ASTContext &Context, const TokenBuffer &Tokens,
-                  Replacements &Edits)
-      : Context(Context), Tokens(Tokens), Edits(Edits) {}
+  explicit StrengthReducer(RewrittenUnit &Unit) : Unit(Unit) {}
 
   void run(const Stmt &Body) {
     forEachIn(&Body, [&](const Stmt *S) {
@@ -31,11 +36,10 @@ public:
       const auto *Loop = dyn_cast<WhileStmt>(S);
       if (!Loop || !isa<CompoundStmt>(Loop->getBody()))
         return;
-      bool IsDone = false;
-      forEachIn(Loop->getCond(), [&](const Stmt *Part) {
+      anyIn(Loop->getCond(), [&](const Stmt *Part) {
         const auto *Product = dyn_cast<BinaryOperator>(Part);
-        if (!IsDone && Product && Product->getOpcode() == BO_Mul)
-          IsDone = reduce(*Loop, *Product);
+        return Product && Product->getOpcode() == BO_Mul &&
+               reduce(*Loop, *Product);
       });
     });
   }
@@ -98,44 +102,36 @@ private:
       return c::quote("($0)(($1)$2 $3 ($1)$4)", Type, Unsigned, Left, Sign,
                       Right);
     };
-    Edits.emplace_back(rangeOf(Product), Ghost);
+    Unit.replace(Product, Ghost);
     for (const UnaryOperator *Step : Steps) {
       const VarDecl *Other = namedVariable(Step->getSubExpr()) == A ? B : A;
-      Edits.emplace_back(
-          rangeOf(*Step),
-          c::quote("$0 = $1; $2", Ghost,
-                   Wrapping(Ghost, Step->isIncrementOp() ? "+" : "-",
-                            Other->getName()),
-                   c::tokens(rangeOf(*Step))));
+      Unit.replace(*Step,
+                   c::quote("$0 = $1; $2", Ghost,
+                            Wrapping(Ghost, Step->isIncrementOp() ? "+" : "-",
+                                     Other->getName()),
+                            Unit.tokensOf(*Step)));
     }
-    Edits.emplace_back(rangeOf(Loop),
-                       c::statements("{ $0 $1 = $2; $3 }", Type, Ghost,
+    Unit.replace(Loop, c::statements("{ $0 $1 = $2; $3 }", Type, Ghost,
                                      Wrapping(A->getName(), "*", B->getName()),
-                                     c::tokens(rangeOf(Loop))));
+                                     Unit.tokensOf(Loop)));
     Excluded.insert(A);
     Excluded.insert(B);
     return true;
   }
 
-  TokenRange rangeOf(const Stmt &S) const {
-    return Tokens.rangeOf(S.getSourceRange());
-  }
-
-  ASTContext &Context;
-  const TokenBuffer &Tokens;
-  Replacements &Edits;
+  RewrittenUnit &Unit;
+  ASTContext &Context = Unit.Context;
   /// The variables whose address is taken, or whose steps are already edited.
   llvm::DenseSet<const VarDecl *> Excluded;
 };
 
 } // namespace
 
-void reduceStrength(ASTContext &Context, const TokenBuffer &Tokens,
-                    Replacements &Edits) {
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+void reduceStrength(RewrittenUnit &Unit) {
+  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D);
         F && F->doesThisDeclarationHaveABody())
-      StrengthReducer(Context, Tokens, Edits).run(*F->getBody());
+      StrengthReducer(Unit).run(*F->getBody());
 }
 
 } // namespace transver

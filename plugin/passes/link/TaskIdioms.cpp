@@ -27,9 +27,7 @@ bool isSVCompName(StringRef Name) {
 
 class DialectNormalizer : public Visitor {
 public:
-  DialectNormalizer(ASTContext &Context, const TokenBuffer &Tokens,
-                    std::string &Before, Replacements &Edits)
-      : Context(Context), Tokens(Tokens), Before(Before), Edits(Edits) {}
+  explicit DialectNormalizer(RewrittenUnit &Unit) : Unit(Unit) {}
 
   bool VisitAsmStmt(AsmStmt *Statement) override {
     const auto *S = dyn_cast<GCCAsmStmt>(Statement);
@@ -39,10 +37,6 @@ public:
         !StringRef(S->generateAsmString(Context)).trim().empty())
       return true;
     Codes Steps = {"(void)0"};
-    const auto Evaluate = [&](const Expr &E) {
-      Steps.push_back(c::quote("(void)($0)",
-                               c::tokens(Tokens.rangeOf(E.getSourceRange()))));
-    };
     // An output that is not also an input gets an arbitrary value.
     for (unsigned I = 0; I < S->getNumOutputs(); ++I) {
       const VarDecl *V = namedVariable(S->getOutputExpr(I));
@@ -55,10 +49,10 @@ public:
       if (S->getInputExpr(I)->isGLValue() ||
           S->getInputExpr(I)->HasSideEffects(Context))
         return true;
-      Evaluate(*S->getInputExpr(I));
+      Steps.push_back(
+          c::quote("(void)($0)", Unit.tokensOf(*S->getInputExpr(I))));
     }
-    Edits.emplace_back(Tokens.rangeOf(S->getSourceRange()),
-                       c::list(Steps, ", "));
+    Unit.replace(*S, c::list(Steps, ", "));
     return true;
   }
 
@@ -77,7 +71,7 @@ public:
         Tokens.rangeOf(SourceRange(F->getBeginLoc(), F->getLocation()));
     for (TokenIndex I = Head.Begin; I < Head.End; ++I)
       if (Tokens[I].is(tok::kw_inline))
-        Edits.emplace_back(TokenRange{I, I + 1}, Code());
+        Unit.replace({I, I + 1}, Code());
     return true;
   }
 
@@ -85,27 +79,24 @@ public:
     const FunctionDecl *F = Call->getDirectCallee();
     // Compilers fold `strlen("abc")` even if the program defines the function.
     if (Expr::EvalResult Folded; F && F->getBuiltinID() && F->hasBody() &&
-                                 Call->EvaluateAsInt(Folded, Context))
-      if (const TokenRange Range = Tokens.rangeOf(Call->getSourceRange());
-          !Range.empty())
-        Edits.emplace_back(
-            Range,
-            c::quote("(($0)$1)",
-                     typeName(Call->getType().getCanonicalType(), Context),
-                     Folded.Val.getInt().getExtValue()));
+                                 Call->EvaluateAsInt(Folded, Context) &&
+                                 !Unit.rangeOf(*Call).empty())
+      Unit.replace(
+          *Call, c::quote("(($0)$1)",
+                          typeName(Call->getType().getCanonicalType(), Context),
+                          Folded.Val.getInt().getExtValue()));
     // No library defines alloca(), which is a builtin only with the right type.
     if (F && F->getName() == "alloca" && !F->hasBody() &&
         Call->getNumArgs() == 1 && F->getReturnType()->isVoidPointerType() &&
         (!F->getBuiltinID() || isWrittenForVerifiers(Context))) {
-      Edits.emplace_back(Tokens.rangeOf(Call->getCallee()->getSourceRange()),
-                         "__builtin_alloca");
+      Unit.replace(*Call->getCallee(), "__builtin_alloca");
       // Keep the conversion to a narrower parameter.
-      const QualType T = Call->getArg(0)->getType().getCanonicalType();
-      const TokenRange Size = Tokens.rangeOf(Call->getArg(0)->getSourceRange());
+      const Expr &Size = *Call->getArg(0);
+      const QualType T = Size.getType().getCanonicalType();
       if (T->isBuiltinType() &&
           Context.getTypeSize(T) < Context.getTypeSize(Context.getSizeType()))
-        Edits.emplace_back(
-            Size, c::quote("($0)($1)", typeName(T, Context), c::tokens(Size)));
+        Unit.replace(Size, c::quote("($0)($1)", typeName(T, Context),
+                                    Unit.tokensOf(Size)));
     }
     return true;
   }
@@ -124,7 +115,7 @@ public:
         Context.hasSameType(Wanted->getParamType(0), Context.VoidPtrTy) &&
         Declared.insert(F->getName()).second &&
         isOnlyConvertedTo(*F, E->getType()))
-      Edits.emplace_back(
+      Unit.replace(
           Tokens.rangeOf(SourceRange(F->getFunctionTypeLoc().getRParenLoc())),
           "void *__model_unused)");
     return true;
@@ -141,12 +132,13 @@ public:
 #include "shared/Nondet.def"
                                .Default("");
     if (!Type.empty() && Declared.insert(Name).second)
-      Before += c::statements("extern $0 $1();\n",
-                              Name == "size_t"
-                                  ? typeName(Context.getSizeType(), Context)
-                                  : Type.str(),
-                              F->getName())
-                    .str();
+      Unit.Before +=
+          c::statements("extern $0 $1();\n",
+                        Name == "size_t"
+                            ? typeName(Context.getSizeType(), Context)
+                            : Type.str(),
+                        F->getName())
+              .str();
     return true;
   }
 
@@ -169,10 +161,9 @@ private:
     return !OtherUses && !F.getMostRecentDecl()->hasPrototype();
   }
 
-  ASTContext &Context;
-  const TokenBuffer &Tokens;
-  std::string &Before;
-  Replacements &Edits;
+  RewrittenUnit &Unit;
+  ASTContext &Context = Unit.Context;
+  const TokenBuffer &Tokens = Unit.Tokens;
   llvm::StringSet<> Declared;
 };
 
@@ -303,14 +294,12 @@ bool isInHostLibrary(StringRef Name) {
   return Library && dlsym(Library, Name.str().c_str());
 }
 
-void normalizeDialect(ASTContext &Context, const TokenBuffer &Tokens,
-                      std::string &Before, Replacements &Edits) {
-  DialectNormalizer(Context, Tokens, Before, Edits)
-      .TraverseDecl(Context.getTranslationUnitDecl());
+void normalizeDialect(RewrittenUnit &Unit) {
+  DialectNormalizer(Unit).TraverseDecl(Unit.Context.getTranslationUnitDecl());
 }
 
-void exitAtIdleLoops(ASTContext &Context, const TokenBuffer &Tokens,
-                     std::string &Before, Replacements &Edits) {
+void exitAtIdleLoops(RewrittenUnit &Unit) {
+  ASTContext &Context = Unit.Context;
   for (const NamedDecl *D : lookupGlobal("exit", Context))
     if (!isa<FunctionDecl>(D) || D->hasBody() || D->hasAttr<AliasAttr>() ||
         !cast<FunctionDecl>(D)->getBuiltinID())
@@ -320,18 +309,15 @@ void exitAtIdleLoops(ASTContext &Context, const TokenBuffer &Tokens,
       !Finder.TraverseDecl(Context.getTranslationUnitDecl()) ||
       Finder.Bodies.empty())
     return;
-  Before +=
-      c::statements("extern void exit(int) __attribute__((__noreturn__));\n")
-          .str();
+  Unit.Before += "extern void exit(int) __attribute__((__noreturn__));\n";
   // The range of a `goto` does not include its semicolon.
   for (const Stmt *Body : Finder.Bodies)
-    Edits.emplace_back(Tokens.rangeOf(Body->getSourceRange()),
-                       isa<GotoStmt>(Body) ? Code("exit(0)")
-                                           : c::statements("exit(0);"));
+    Unit.replace(*Body, isa<GotoStmt>(Body) ? Code("exit(0)")
+                                            : c::statements("exit(0);"));
 }
 
-void trapKernelAssembly(ASTContext &Context, const TokenBuffer &Tokens,
-                        Replacements &Edits) {
+void trapKernelAssembly(RewrittenUnit &Unit) {
+  ASTContext &Context = Unit.Context;
   if (!isWrittenForVerifiers(Context) ||
       !Context.getTargetInfo().getTriple().isX86())
     return;
@@ -339,28 +325,23 @@ void trapKernelAssembly(ASTContext &Context, const TokenBuffer &Tokens,
                                   "sti",   "hlt",   "inb ",  "inw ", "inl ",
                                   "outb ", "outw ", "outl ", "call "};
   for (const Decl *D : findReachableDecls(Context))
-    forEachIn(isa<FunctionDecl>(D) &&
-                      cast<FunctionDecl>(D)->doesThisDeclarationHaveABody()
-                  ? D->getBody()
-                  : nullptr,
-              [&](const Stmt *Each) {
-                const auto *S = dyn_cast<GCCAsmStmt>(Each);
-                const std::string Text = S ? S->generateAsmString(Context) : "";
-                if (StringRef(Text).trim().empty())
-                  return;
-                bool NeedsKernel =
-                    llvm::any_of(Privileged, [&](StringRef Part) {
-                      return StringRef(Text).contains(Part);
-                    });
-                // Such an operand is a constant only after inlining, or without PIE.
-                for (unsigned I = 0; I < S->getNumInputs(); ++I)
-                  NeedsKernel |=
-                      S->getInputConstraint(I) == "i" &&
-                      !S->getInputExpr(I)->isIntegerConstantExpr(Context);
-                if (NeedsKernel)
-                  Edits.emplace_back(Tokens.rangeOf(S->getSourceRange()),
-                                     "__asm__ volatile(\"ud2\")");
-              });
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->doesThisDeclarationHaveABody())
+      forEachIn(F->getBody(), [&](const Stmt *Each) {
+        const auto *S = dyn_cast<GCCAsmStmt>(Each);
+        const std::string Text = S ? S->generateAsmString(Context) : "";
+        if (StringRef(Text).trim().empty())
+          return;
+        bool NeedsKernel = llvm::any_of(Privileged, [&](StringRef Part) {
+          return StringRef(Text).contains(Part);
+        });
+        // Such an operand is a constant only after inlining, or without PIE.
+        for (unsigned I = 0; I < S->getNumInputs(); ++I)
+          NeedsKernel |= S->getInputConstraint(I) == "i" &&
+                         !S->getInputExpr(I)->isIntegerConstantExpr(Context);
+        if (NeedsKernel)
+          Unit.replace(*S, "__asm__ volatile(\"ud2\")");
+      });
 }
 
 std::string emitFallbacks(ASTContext &Context, bool IsExecuted) {

@@ -10,7 +10,7 @@
 #ifndef TRANSVER_PASSES_LINK_TASKIDIOMS_H
 #define TRANSVER_PASSES_LINK_TASKIDIOMS_H
 
-#include "passes/link/UnitText.h"
+#include "passes/link/Rewrites.h"
 
 namespace transver {
 
@@ -40,21 +40,17 @@ bool isInHostLibrary(llvm::StringRef Name);
 
 /// Replaces assembly without instructions by the evaluation of its operands,
 /// makes a lone inline definition external, and completes the parameters of
-/// callbacks. Appends to \p Before the conventional declarations of undeclared
-/// input functions.
-void normalizeDialect(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                      std::string &Before, Replacements &Edits);
+/// callbacks. Gives undeclared input functions their conventional declarations.
+void normalizeDialect(RewrittenUnit &Unit);
 
 /// Makes the program exit where it would idle forever, as in `l: goto l;`, so
 /// that checks at the exit cover these executions. Does nothing if threads or
 /// handlers could still run.
-void exitAtIdleLoops(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                     std::string &Before, Replacements &Edits);
+void exitAtIdleLoops(RewrittenUnit &Unit);
 
 /// For executing a verification task: abandons the execution at assembly that
 /// compiles or runs only in a kernel.
-void trapKernelAssembly(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                        Replacements &Edits);
+void trapKernelAssembly(RewrittenUnit &Unit);
 
 /// Returns a substitute `__model_fallback_NAME` for each undefined symbol of a
 /// verification task: zeros for a variable, and a trap for a function. The

@@ -1,8 +1,13 @@
 //===- UninitializedInputs.cpp - Uninitialized variables as inputs --------===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// Verifiers give an uninitialized variable an arbitrary value, whereas a native
+// execution reads whatever was on the stack. To make counterexamples
+// replayable, such a variable is initialized with a nondeterministic input.
+//
+//===----------------------------------------------------------------------===//
 
-#include "passes/link/UninitializedInputs.h"
-#include "passes/link/Added.h"
+#include "passes/link/Rewrites.h"
 #include "support/Inputs.h"
 #include "support/Types.h"
 #include "clang/AST/Attr.h"
@@ -64,13 +69,14 @@ QualType getInputType(const VarDecl &V) {
 
 } // namespace
 
-Initializers initializeWithInputs(ASTContext &Context, std::string &Functions) {
+void initializeWithInputs(RewrittenUnit &Unit) {
+  const ASTContext &Context = Unit.Context;
   Collector Uninitialized;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D);
         F && F->doesThisDeclarationHaveABody())
       collect(*F, Uninitialized);
-  Initializers All;
+  Initializers &All = Unit.Program.AddedInitializers;
   for (const VarDecl *V : Uninitialized.Found) {
     const QualType T = getInputType(*V);
     const StringRef Input = T.isNull() ? StringRef() : inputName(T);
@@ -79,14 +85,12 @@ Initializers initializeWithInputs(ASTContext &Context, std::string &Functions) {
       continue;
     const std::string Name = "__model_" + V->getNameAsString() + "_" +
                              std::to_string(All.size() + 1);
-    Functions += c::paste({modelLineMarker("=" + V->getName()),
-                           added("unset", {{"TYPE", typeName(T, Context)},
-                                           {"INPUT", InputFunction},
-                                           {"UNSET", Name}})})
-                     .str();
+    Unit.addHelper("=" + V->getName(), "unset",
+                   {{"TYPE", typeName(T, Context)},
+                    {"INPUT", InputFunction},
+                    {"UNSET", Name}});
     All.emplace_back(V, c::call(Name));
   }
-  return All;
 }
 
 } // namespace transver

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Templates for the helper functions that are added to a program before the
- * library models are linked (Added.h). */
+ * library models are linked (Rewrites.h). */
 #define TYPE int
 #define INPUT __VERIFIER_nondet_int
 #define LAST 3
