@@ -3,6 +3,7 @@
 
 #include "product/Access.h"
 #include "product/Nodes.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 
 using namespace clang;
@@ -23,15 +24,11 @@ const Expr *accessedBy(const CExpr &Pattern, const Operation &Op) {
     return cast<CastExpr>(Op.Node)->getSubExpr()->IgnoreParens();
   if (Op.K != Operation::Kind::Evaluate || Keyword == "READ")
     return nullptr;
-  if (const auto *B = dyn_cast<BinaryOperator>(Op.Node))
-    return (Keyword == "UPDATE" ? B->isCompoundAssignmentOp()
-                                : B->isAssignmentOp())
-               ? B->getLHS()->IgnoreParens()
-               : nullptr;
-  if (const auto *U = dyn_cast<UnaryOperator>(Op.Node))
-    return U->isIncrementDecrementOp() ? U->getSubExpr()->IgnoreParens()
-                                       : nullptr;
-  return nullptr;
+  const auto *B = dyn_cast<BinaryOperator>(Op.Node);
+  if (Keyword == "UPDATE" && B && B->getOpcode() == BO_Assign)
+    return nullptr;
+  const Expr *Target = targetOf(Op.Node);
+  return Target ? Target->IgnoreParens() : nullptr;
 }
 
 bool isDiscarded(const Expr *Read, const Stmt *Whole) {

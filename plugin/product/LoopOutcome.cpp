@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "product/LoopOutcome.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 
@@ -59,17 +60,10 @@ LoopOutcome decide(const Expr *Cond, const Expr *Atom, bool Truth,
 } // namespace
 
 LoopOutcome loopOutcome(const Edge &E) {
-  if (E.Op.K != Operation::Kind::Assume || !E.Statement || !E.Op.Node)
+  if (E.Op.K != Operation::Kind::Assume || !E.Op.Node || !E.Statement ||
+      isa<Expr>(E.Statement))
     return LoopOutcome::Undecided;
-  const Expr *Cond = nullptr;
-  if (const auto *W = dyn_cast<WhileStmt>(E.Statement))
-    Cond = W->getCond();
-  else if (const auto *F = dyn_cast<ForStmt>(E.Statement))
-    Cond = F->getCond();
-  else if (const auto *D = dyn_cast<DoStmt>(E.Statement))
-    Cond = D->getCond();
-  else if (const auto *I = dyn_cast<IfStmt>(E.Statement))
-    Cond = I->getCond();
+  const Expr *Cond = controllingExpression(E.Statement);
   const auto *Atom = dyn_cast<Expr>(E.Op.Node);
   bool Found;
   return Cond && Atom ? decide(Cond, Atom, E.Op.Truth, Found)

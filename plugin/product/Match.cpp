@@ -11,6 +11,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "clang/AST/ExprCXX.h"
 #include "clang/Basic/Builtins.h"
 #include "clang/Lex/Lexer.h"
@@ -101,31 +102,29 @@ public:
         OwnAllocation(OwnAllocation) {}
 
   bool match(const CExpr &P, const Expr *E) {
-    switch (P.K) {
-    case CExpr::Kind::Any:
+    if (P.K == CExpr::Kind::Any)
       return true;
-    case CExpr::Kind::Capture:
+    if (P.K == CExpr::Kind::Capture)
       return bind(P.Number, E);
+    const Expr *Bare = stripForMatching(E);
+    switch (P.K) {
     case CExpr::Kind::Name: {
-      const auto *Ref = dyn_cast<DeclRefExpr>(stripForMatching(E));
+      const auto *Ref = dyn_cast<DeclRefExpr>(Bare);
       return Ref && Ref->getDecl()->getName() == P.Text;
     }
     case CExpr::Kind::Number: {
       llvm::APSInt Value;
       uint64_t Wanted;
-      if (isa<CharacterLiteral, FloatingLiteral>(stripForMatching(E)) &&
-          spelling(stripForMatching(E)->getExprLoc()) == P.Text)
+      if (isa<CharacterLiteral, FloatingLiteral>(Bare) &&
+          spelling(Bare->getExprLoc()) == P.Text)
         return true;
-      if (!isa<IntegerLiteral, CharacterLiteral, CXXBoolLiteralExpr>(
-              stripForMatching(E)))
-        return false;
-      StringRef Digits = StringRef(P.Text).rtrim("uUlL");
-      return !Digits.getAsInteger(0, Wanted) &&
-             compat::evaluateInt(*stripForMatching(E), Context, Value) &&
+      return isa<IntegerLiteral, CharacterLiteral, CXXBoolLiteralExpr>(Bare) &&
+             !StringRef(P.Text).rtrim("uUlL").getAsInteger(0, Wanted) &&
+             compat::evaluateInt(*Bare, Context, Value) &&
              Value.getZExtValue() == Wanted;
     }
     case CExpr::Kind::String: {
-      const auto *Literal = dyn_cast<StringLiteral>(stripForMatching(E));
+      const auto *Literal = dyn_cast<StringLiteral>(Bare);
       return Literal &&
              ((Literal->getCharByteWidth() == 1 &&
                ("\"" + Literal->getString() + "\"").str() == P.Text) ||
@@ -133,47 +132,45 @@ public:
                   P.Text);
     }
     case CExpr::Kind::Prefix:
-      return matchPrefix(P, stripForMatching(E));
     case CExpr::Kind::Postfix: {
-      const auto *U = dyn_cast<UnaryOperator>(stripForMatching(E));
-      return U && U->isPostfix() &&
+      if (const auto *S = dyn_cast<UnaryExprOrTypeTraitExpr>(Bare))
+        return P.Text == "sizeof" && S->getKind() == UETT_SizeOf &&
+               !S->isArgumentType() &&
+               match(*P.Operands[0], S->getArgumentExpr());
+      const auto *U = dyn_cast<UnaryOperator>(Bare);
+      return U && U->isPostfix() == (P.K == CExpr::Kind::Postfix) &&
              UnaryOperator::getOpcodeStr(U->getOpcode()) == P.Text &&
              match(*P.Operands[0], U->getSubExpr());
     }
     case CExpr::Kind::Binary: {
-      const auto *B = dyn_cast<BinaryOperator>(stripForMatching(E));
       // `x = $?` matches any write to x, including `x += 2` and `x++`.
-      if (P.Text == "=" && P.Operands[1]->K == CExpr::Kind::Any) {
-        const auto *U = dyn_cast<UnaryOperator>(stripForMatching(E));
-        if (U && U->isIncrementDecrementOp())
-          return match(*P.Operands[0], U->getSubExpr());
-        return B && B->isAssignmentOp() && match(*P.Operands[0], B->getLHS());
-      }
+      if (P.Text == "=" && P.Operands[1]->K == CExpr::Kind::Any)
+        return targetOf(Bare) && match(*P.Operands[0], targetOf(Bare));
+      const auto *B = dyn_cast<BinaryOperator>(Bare);
       return B && B->getOpcodeStr() == P.Text &&
              match(*P.Operands[0], B->getLHS()) &&
              match(*P.Operands[1], B->getRHS());
     }
     case CExpr::Kind::Conditional: {
-      if (const auto *C =
-              dyn_cast<BinaryConditionalOperator>(stripForMatching(E)))
+      if (const auto *C = dyn_cast<BinaryConditionalOperator>(Bare))
         return P.Operands.size() == 2 &&
                match(*P.Operands[0], C->getCommon()) &&
                match(*P.Operands[1], C->getFalseExpr());
-      const auto *C = dyn_cast<ConditionalOperator>(stripForMatching(E));
+      const auto *C = dyn_cast<ConditionalOperator>(Bare);
       return C && P.Operands.size() == 3 &&
              match(*P.Operands[0], C->getCond()) &&
              match(*P.Operands[1], C->getTrueExpr()) &&
              match(*P.Operands[2], C->getFalseExpr());
     }
     case CExpr::Kind::Call:
-      return matchCall(P, dyn_cast<CallExpr>(stripForMatching(E)));
+      return matchCall(P, dyn_cast<CallExpr>(Bare));
     case CExpr::Kind::Subscript: {
-      const auto *S = dyn_cast<ArraySubscriptExpr>(stripForMatching(E));
+      const auto *S = dyn_cast<ArraySubscriptExpr>(Bare);
       return S && match(*P.Operands[0], S->getBase()) &&
              match(*P.Operands[1], S->getIdx());
     }
     case CExpr::Kind::Member: {
-      const auto *M = dyn_cast<MemberExpr>(stripForMatching(E));
+      const auto *M = dyn_cast<MemberExpr>(Bare);
       return M && M->isArrow() == (P.Text == "->") &&
              (P.MemberName == "$?" ||
               M->getMemberDecl()->getName() == P.MemberName) &&
@@ -186,20 +183,18 @@ public:
           E->IgnoreParenCasts()->isNullPointerConstant(
               Context, Expr::NPC_NeverValueDependent))
         return true;
-      const auto *C = dyn_cast<CStyleCastExpr>(stripForMatching(E));
+      const auto *C = dyn_cast<CStyleCastExpr>(Bare);
       return C && sameType(P.Text, C->getTypeAsWritten()) &&
              match(*P.Operands[0], C->getSubExpr());
     }
     case CExpr::Kind::SizeofType: {
-      const auto *S = dyn_cast<UnaryExprOrTypeTraitExpr>(stripForMatching(E));
+      const auto *S = dyn_cast<UnaryExprOrTypeTraitExpr>(Bare);
       return S && S->getKind() == UETT_SizeOf && S->isArgumentType() &&
              sameType(P.Text, S->getArgumentType());
     }
-    case CExpr::Kind::Element:
-    case CExpr::Kind::Empty:
-      return false; // These occur only in actions.
+    default:
+      return false; // The operations on sets occur only in actions.
     }
-    return false;
   }
 
 private:
@@ -223,18 +218,6 @@ private:
       return sameExpr(Bound[Number].E, E, Context);
     Bound[Number].E = E;
     return true;
-  }
-
-  bool matchPrefix(const CExpr &P, const Expr *E) {
-    if (P.Text == "sizeof") {
-      const auto *S = dyn_cast<UnaryExprOrTypeTraitExpr>(E);
-      return S && S->getKind() == UETT_SizeOf && !S->isArgumentType() &&
-             match(*P.Operands[0], S->getArgumentExpr());
-    }
-    const auto *U = dyn_cast<UnaryOperator>(E);
-    return U && !U->isPostfix() &&
-           UnaryOperator::getOpcodeStr(U->getOpcode()) == P.Text &&
-           match(*P.Operands[0], U->getSubExpr());
   }
 
   bool matchCall(const CExpr &P, const CallExpr *Call) {

@@ -6,6 +6,7 @@
 #include "product/Access.h"
 #include "product/Nodes.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "support/options/Options.h"
 #include "clang/Basic/SourceManager.h"
@@ -186,13 +187,9 @@ bool ObservedEdges::has(const Operation &Op) const {
   case Operation::Kind::FunctionEntry:
   case Operation::Kind::FunctionReturn:
     return true;
-  case Operation::Kind::Evaluate: {
-    const auto *B = dyn_cast<BinaryOperator>(Op.Node);
-    const auto *U = dyn_cast<UnaryOperator>(Op.Node);
-    return !isa<Expr>(Op.Node) || (B && B->isAssignmentOp()) ||
-           (U && U->isIncrementDecrementOp()) ||
+  case Operation::Kind::Evaluate:
+    return !isa<Expr>(Op.Node) || targetOf(Op.Node) ||
            isDropped(*cast<Expr>(Op.Node));
-  }
   case Operation::Kind::Call:
     return isBeforeCall(Op);
   case Operation::Kind::Return:

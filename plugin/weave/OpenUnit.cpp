@@ -71,13 +71,11 @@ bool dependsOnDefinition(const Automaton &A, StringRef Name) {
 }
 
 bool callsProgramEnd(const FunctionDecl &F) {
-  bool Found = false;
-  forEachIn(F.getBody(), [&](const Stmt *S) {
+  return anyIn(F.getBody(), [](const Stmt *S) {
     const auto *Call = dyn_cast<CallExpr>(S);
-    Found |= Call && Call->getDirectCallee() &&
-             isProgramEnd(Call->getDirectCallee()->getName());
+    return Call && Call->getDirectCallee() &&
+           isProgramEnd(Call->getDirectCallee()->getName());
   });
-  return Found;
 }
 
 bool matchesText(const Automaton &A) {

@@ -105,10 +105,9 @@ private:
 
   void walkBody(const FunctionDecl &F) {
     Body = F.getBody();
-    HasJumps = false;
-    forEachIn(Body, [&](const Stmt *S) {
+    HasJumps = anyIn(Body, [](const Stmt *S) {
       const auto *Switch = dyn_cast<SwitchStmt>(S);
-      HasJumps |= isa<LabelStmt>(S) || (Switch && passesDeclarations(*Switch));
+      return isa<LabelStmt>(S) || (Switch && passesDeclarations(*Switch));
     });
     walk(Body);
     const auto *Block = cast<CompoundStmt>(Body);

@@ -10,6 +10,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "analysis/effects/DefUse.h"
+#include "support/ast/Children.h"
 #include "weave/place/FunctionWeave.h"
 #include "clang/AST/ExprCXX.h"
 
@@ -58,10 +59,9 @@ bool isLiteral(const Expr *E) {
   if (const auto *U = dyn_cast<UnaryOperator>(E))
     return isLiteral(U->getSubExpr()) && !U->isIncrementDecrementOp() &&
            U->getOpcode() != UO_Deref;
-  return isa<IntegerLiteral>(E) ||
-         isa<CharacterLiteral, CXXBoolLiteralExpr>(E) ||
-         isa<FloatingLiteral>(E) || isa<clang::StringLiteral>(E) ||
-         isa<UnaryExprOrTypeTraitExpr>(E) || isa<InitListExpr>(E);
+  return isa<IntegerLiteral, CharacterLiteral, CXXBoolLiteralExpr,
+             FloatingLiteral, clang::StringLiteral, UnaryExprOrTypeTraitExpr,
+             InitListExpr>(E);
 }
 
 /// Returns true if \p Whole is a call that implicitly converts its argument \p
@@ -138,16 +138,9 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
   };
   if (!S.Before) {
     Writes.Anything = IsCall;
-    if (IsDeclaration)
+    if (IsDeclaration) {
       Writes.Variable = Op.Var->getCanonicalDecl();
-    const Expr *LValue = nullptr;
-    if (const auto *B = dyn_cast<BinaryOperator>(Whole);
-        B && B->isAssignmentOp() && !IsDeclaration)
-      LValue = B->getLHS();
-    if (const auto *U = dyn_cast<UnaryOperator>(Whole);
-        U && U->isIncrementDecrementOp() && !IsDeclaration)
-      LValue = U->getSubExpr();
-    if (LValue) {
+    } else if (const Expr *LValue = targetOf(Whole)) {
       const VarDecl *V = baseVariable(LValue);
       Writes.Variable = V ? V->getCanonicalDecl() : nullptr;
       Writes.Anything |= !V || !W.Program.isPrivate(V);

@@ -53,7 +53,7 @@ Codes weaveProgramEnd(FunctionWeave &W, ArrayRef<Site> AtEnd) {
   UnitWeave &Unit = W.Unit;
   const TranslationUnitDecl &All = *W.Context.getTranslationUnitDecl();
   const auto HasQuickExit = [&] {
-    return llvm::any_of(All.lookup(&W.Context.Idents.get("quick_exit")),
+    return llvm::any_of(lookupGlobal("quick_exit", W.Context),
                         [](const NamedDecl *D) { return D->isReferenced(); });
   };
   const auto AsFunction = [&](ArrayRef<Code> Steps) {

@@ -1,6 +1,7 @@
 //===- Statements.cpp - Weaving statements --------------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
+#include "support/ast/Children.h"
 #include "weave/ghost/Shadows.h"
 #include "weave/place/Walk.h"
 #include "clang/AST/Attr.h"
@@ -89,10 +90,9 @@ void StatementWalk::visitCompound(const CompoundStmt *S,
   for (const Stmt *Child : S->body())
     visitStmt(Child, S, nullptr, nullptr,
               IsStatementExpression && Child == S->body_back());
-  bool Leaves =
-      !S->body_empty() &&
-      (isa<ReturnStmt>(S->body_back()) || isa<BreakStmt>(S->body_back()) ||
-       isa<ContinueStmt>(S->body_back()) || isa<GotoStmt>(S->body_back()));
+  const bool Leaves =
+      isa_and_nonnull<ReturnStmt, BreakStmt, ContinueStmt, GotoStmt>(
+          S->body_back());
   if (W.Unit.Shadow && !IsStatementExpression && !Leaves)
     for (const Code &Line : unlogVariablesFrom(W, Outside))
       W.Unit.Edits.insertLine(W.Unit.Tokens.indexOf(S->getRBracLoc()), Line);
@@ -116,9 +116,7 @@ void StatementWalk::visitLabeled(const Stmt *S, const Stmt *Parent,
   }
   if (!FirstLabel)
     FirstLabel = S;
-  const auto *Label = dyn_cast<LabelStmt>(S);
-  visitStmt(Label ? Label->getSubStmt() : cast<SwitchCase>(S)->getSubStmt(),
-            Parent, nullptr, nullptr, IsValue);
+  visitStmt(labeledStmt(S), Parent, nullptr, nullptr, IsValue);
 }
 
 void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
@@ -144,8 +142,8 @@ void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
   Fr.CanInsert = !ElseOf;
   Fr.IsValue = IsValue;
   Fr.EventsBefore = EventsBefore;
-  Fr.WithPragmas = Outer != S || isa<ForStmt>(S) || isa<WhileStmt>(S) ||
-                   isa<DoStmt>(S) || isa<OMPExecutableDirective>(S);
+  const bool IsLoop = isa<WhileStmt, ForStmt, DoStmt>(S);
+  Fr.WithPragmas = Outer != S || IsLoop || isa<OMPExecutableDirective>(S);
   auto Lines = W.Sites.BodyLines.find(S);
   if (Lines != W.Sites.BodyLines.end())
     Fr.Before = Lines->second;
@@ -158,7 +156,6 @@ void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
   }
 
   bool Visit = W.Sites.isInteresting(S);
-  bool IsLoop = isa<WhileStmt>(S) || isa<ForStmt>(S) || isa<DoStmt>(S);
   if (IsLoop)
     ContinueScopes.push_back(W.Program.Scope.size());
   if (IsLoop || isa<SwitchStmt>(S))

@@ -11,14 +11,12 @@ namespace transver {
 bool isLiteralConstant(const Expr *E) {
   E = E->IgnoreParenImpCasts();
   if (const auto *Ref = dyn_cast<DeclRefExpr>(E))
-    return isa<EnumConstantDecl>(Ref->getDecl()) ||
-           isa<FunctionDecl>(Ref->getDecl());
+    return isa<EnumConstantDecl, FunctionDecl>(Ref->getDecl());
   if (const auto *U = dyn_cast<UnaryOperator>(E))
     return (U->getOpcode() == UO_Minus || U->getOpcode() == UO_Plus) &&
            isLiteralConstant(U->getSubExpr());
-  return isa<IntegerLiteral>(E) ||
-         isa<CharacterLiteral, CXXBoolLiteralExpr>(E) ||
-         isa<FloatingLiteral>(E) || isa<clang::StringLiteral>(E);
+  return isa<IntegerLiteral, CharacterLiteral, CXXBoolLiteralExpr,
+             FloatingLiteral, clang::StringLiteral>(E);
 }
 
 /// Returns a word for the value of \p E, to be used in a variable's name.
@@ -158,10 +156,8 @@ bool BlockTemporaries::canDeclare(QualType Type, Use U) const {
 
 bool BlockTemporaries::canHoldParts(const Expr *E, Use U) const {
   auto Value = [&](const Expr *X) {
-    QualType Type = X->getType();
     return Program.isRepeatable(X) || isLiteralConstant(X) ||
-           canDeclare(Type->isArrayType() ? Context.getDecayedType(Type) : Type,
-                      U);
+           canDeclare(decayed(X->getType(), Context), U);
   };
   const Expr *Bare = E->IgnoreParens();
   if (Program.isRepeatable(E) || isa<DeclRefExpr>(Bare))

@@ -72,11 +72,7 @@ private:
 
   /// True if \p S belongs to a statement that is on no cycle.
   bool isSkipped(const Stmt *S, const Stmt *Statement) const {
-    bool IsSkipped = OffCycle.count(Statement);
-    if (IsSkipped)
-      forEachIn(S,
-                [&](const Stmt *Part) { IsSkipped &= !isa<StmtExpr>(Part); });
-    return IsSkipped;
+    return OffCycle.count(Statement) && !containsNode<StmtExpr>(S);
   }
 
   static bool isZero(const Expr *E) {
@@ -258,10 +254,8 @@ private:
   /// The log and the callee's unit compare what it writes, so nothing is saved by name.
   void callOfOtherUnit(const CallExpr &Call) {
     executionDecides();
-    add(Reads,
-        Paths.locate({nullptr, LibraryAccess::Size::Everything, false}, Call),
-        Decides, &Call,
-        LibraryAccess{nullptr, LibraryAccess::Size::Everything, false});
+    const LibraryAccess Any = {nullptr, LibraryAccess::Size::Everything, false};
+    add(Reads, Paths.locate(Any, Call), Decides, &Call, Any);
     for (const Expr *Argument : Call.arguments()) {
       value(Argument, Decides);
       if (const QualType To = Argument->getType()->getPointeeType();

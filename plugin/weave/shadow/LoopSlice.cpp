@@ -308,9 +308,8 @@ const Expr *LoopSlicer::findGuardPosition(const LoopAccess &Read) const {
   const Expr *E = stripMembers(Read.Where);
   if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(E)) {
     // The guard evaluates the base again, after the index.
-    bool IsStable = !Subscript->getBase()->HasSideEffects(Context);
-    forEachIn(Subscript->getIdx(),
-              [&](const Stmt *S) { IsStable &= !isa<CallExpr>(S); });
+    const bool IsStable = !Subscript->getBase()->HasSideEffects(Context) &&
+                          !containsNode<CallExpr>(Subscript->getIdx());
     return IsStable ? E : nullptr;
   }
   return isa<MemberExpr, UnaryOperator>(E) ? E : nullptr;

@@ -175,9 +175,7 @@ const Place *ShadowPlan::functionAt(unsigned Function) const {
 /// True if the program has signal handlers. Under fairness, a loop that waits
 /// for a signal eventually receives it.
 static bool handlesSignals(const ASTContext &Context) {
-  return !Context.getTranslationUnitDecl()
-              ->lookup(DeclarationName(&Context.Idents.get(CallOfHandlers)))
-              .empty();
+  return !lookupGlobal(CallOfHandlers, Context).empty();
 }
 
 /// Checks whether a repeated state can be detected at the loop or function \p

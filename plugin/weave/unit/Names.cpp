@@ -4,6 +4,7 @@
 #include "weave/unit/Names.h"
 #include "support/Types.h"
 #include "support/ast/Visitor.h"
+#include "weave/unit/OtherUnits.h"
 #include "clang/AST/Decl.h"
 #include "clang/Basic/TargetInfo.h"
 #include "llvm/ADT/StringExtras.h"
@@ -211,18 +212,6 @@ Code defineAbortingStub(const FunctionDecl &F, StringRef Name,
       F, Name, c::statements(Returns ? "abort(); for (;;) ;" : "abort();"));
 }
 
-/// Collects the functions declared in \p Scope, including block-scope and
-/// implicit declarations.
-void addFunctions(const DeclContext &Scope,
-                  std::vector<const FunctionDecl *> &Into) {
-  for (const Decl *D : Scope.decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D); F && F->getIdentifier()) {
-      Into.push_back(F);
-      if (F->doesThisDeclarationHaveABody())
-        addFunctions(*F, Into);
-    }
-}
-
 void renameToken(TokenIndex I, StringRef New, Names &Fresh, EditSet &Edits) {
   Edits.replace({I, I + 1}, New);
   Fresh.rename(I, New);
@@ -330,10 +319,9 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
     }
   }
   llvm::DenseSet<const FunctionDecl *> Done;
-  std::vector<const FunctionDecl *> Declared;
-  addFunctions(*Context.getTranslationUnitDecl(), Declared);
-  for (const FunctionDecl *F : Declared) {
-    if (F->hasBody())
+  for (const ValueDecl *D : getLinkedDecls(Context)) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!F || F->hasBody())
       continue;
     auto Found = NewNames.find(F->getName());
     if (Found == NewNames.end() || !Done.insert(F->getCanonicalDecl()).second)

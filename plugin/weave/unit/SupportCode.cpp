@@ -102,17 +102,13 @@ private:
         IsInPrologue.try_emplace(M.Name, IsMoved);
   }
 
-  DeclContextLookupResult lookup(StringRef Name) const {
-    return lookupGlobal(Name, Context);
-  }
-
   bool isValidInPrologue(const Mention &M) const {
     if (const auto Known = IsInPrologue.find(M.Name);
         Known != IsInPrologue.end())
       return Known->second;
     if (StringRef Original = M.Name; Original.consume_front("__transver_own_"))
       return M.IsDeclared && isSystemFunction(Original, Context);
-    if (!lookup(M.Name).empty())
+    if (!lookupGlobal(M.Name, Context).empty())
       return compat::startsWith(M.Name, "__builtin_") ||
              (M.Name == "abort" && isSystemFunction(M.Name, Context));
     // Other names are attributes and further local variables.

@@ -391,16 +391,9 @@ std::string sourceOf(const Expr *E, const UnitWeave &Unit) {
 
 Code emitValue(Firing &F, StringRef Name, const Code &Value, QualType T) {
   const ASTContext &Context = F.Context;
-  if (T.isNull() || Value.empty())
+  if (T.isNull() || Value.empty() || T->isIncompleteType())
     return {};
-  T = Context.getCanonicalType(T).getUnqualifiedType();
-  if (const auto *Atomic = T->getAs<AtomicType>())
-    T = Context.getCanonicalType(Atomic->getValueType()).getUnqualifiedType();
-  if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl())) {
-    if (!Enum->isComplete())
-      return {};
-    T = Context.getCanonicalType(Enum->getIntegerType());
-  }
+  T = bare(T, Context);
   const auto As = [&](StringRef Function, const Code &Arguments) {
     return callRuntime(F, Function, {c::literal(Name), Arguments});
   };
