@@ -2,30 +2,26 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/AutomatonParser.h"
+#include "automaton/Keywords.h"
 #include "llvm/ADT/StringSwitch.h"
 #include <optional>
 
 using namespace llvm;
 
 namespace transver {
-namespace {
 
-const StringRef ActionWords[] = {"ASSERT", "ASSUME", "DO",   "PRINT", "DOUBT",
-                                 "GOTO",   "ERROR",  "STOP", "BREAK", "GOAL"};
-
-} // namespace
+static const StringRef ActionWords[] = {"ASSERT", "ASSUME", "DO",    "PRINT",
+                                        "DOUBT",  "GOTO",   "ERROR", "STOP",
+                                        "BREAK",  "GOAL"};
 
 /// Parses the condition of ASSERT or ASSUME, with or without braces.
 static bool parseCondition(AutomatonReader &In, Action &A) {
   if (!In.isPunct("{")) {
     if (refuseQuery(In))
       return false;
-    if (In.isWord("MATCH")) {
-      In.Diags.error(
-          In.token().Range,
+    if (In.isWord("MATCH"))
+      return In.error(
           "an assertion must be a C expression and cannot contain 'MATCH'");
-      return false;
-    }
     TextRange Begin = In.token().Range;
     CParser P(In.L, In.Diags, CParser::Mode::Operation);
     A.Expr = P.parseExpression();
@@ -143,13 +139,9 @@ static bool parseActionsAsWritten(AutomatonReader &In, Transition &T) {
     if ((A.K == Action::Kind::Assert || A.K == Action::Kind::Caveat) &&
         In.is(Token::Kind::String)) {
       A.MessageRange = In.token().Range;
-      A.Message = unescape(withoutQuotes(In.token().Text));
-      In.advance();
+      A.Message = In.takeText();
     }
-    if (A.K == Action::Kind::Caveat && In.isWord("TEXTS")) {
-      A.IfNonString = true;
-      In.advance();
-    }
+    A.IfNonString = A.K == Action::Kind::Caveat && In.skipWord("TEXTS");
     A.Range = In.since(A.Range);
     if (Ok)
       T.Actions.push_back(std::move(A));
@@ -174,37 +166,24 @@ bool parseActions(AutomatonReader &In, Transition &T) {
 bool parseTarget(AutomatonReader &In, Transition &T, unsigned StateIndex,
                  unsigned TransitionIndex) {
   T.TargetRange = In.token().Range;
-  if (In.isWord("GOTO")) {
-    In.advance();
+  const std::optional<unsigned> To = In.indexIn(TargetWords);
+  if (!To)
+    return In.expected("'GOTO', 'ERROR', 'GOAL', 'STOP' or 'BREAK'",
+                       ActionWords);
+  T.To = Transition::Target(*To);
+  In.advance();
+  if (T.To == Transition::Target::State) {
     if (!In.is(Token::Kind::Word))
       return In.expected("the name of a state");
-    T.To = Transition::Target::State;
     In.Pending.Gotos.push_back(
         {StateIndex, TransitionIndex, In.token().Range, In.token().Text.str()});
     In.advance();
-  } else if (In.isWord("ERROR")) {
-    T.To = Transition::Target::Error;
-    In.advance();
-    if (In.skipPunct("(")) {
-      if (!In.is(Token::Kind::String))
-        return In.expected("the message as a string");
-      T.ErrorMessage = unescape(withoutQuotes(In.token().Text));
-      In.advance();
-      if (!In.expectPunct(")"))
-        return false;
-    }
-  } else if (In.isWord("GOAL")) {
-    T.To = Transition::Target::Goal;
-    In.advance();
-  } else if (In.isWord("STOP") || In.isWord("BREAK")) {
-    T.To = In.isWord("STOP") ? Transition::Target::Stop
-                             : Transition::Target::Break;
-    In.advance();
-  } else {
-    if (In.is(Token::Kind::Word) &&
-        !nearestWord(In.token().Text, ActionWords).empty())
-      return In.unknownWord("keyword", ActionWords);
-    return In.expected("'GOTO', 'ERROR', 'GOAL', 'STOP' or 'BREAK'");
+  } else if (T.To == Transition::Target::Error && In.skipPunct("(")) {
+    if (!In.is(Token::Kind::String))
+      return In.expected("the message as a string");
+    T.ErrorMessage = In.takeText();
+    if (!In.expectPunct(")"))
+      return false;
   }
   T.TargetRange = In.since(T.TargetRange);
   return true;

@@ -23,6 +23,7 @@
 #include "automaton/CParser.h"
 #include "automaton/Check.h"
 #include "llvm/ADT/STLExtras.h"
+#include <optional>
 
 namespace transver {
 
@@ -47,12 +48,16 @@ public:
   bool isWord(llvm::StringRef W) const { return token().isWord(W); }
   bool isPunct(llvm::StringRef P) const { return token().isPunct(P); }
   bool atItemStart() const;
+  /// Returns the index of the current token in \p Words (Keywords.h), if any.
+  std::optional<unsigned> indexIn(llvm::ArrayRef<llvm::StringRef> Words) const;
   /// Returns the range from Begin to the end of the last consumed token.
   TextRange since(TextRange Begin) const;
 
   void advance() { L.advance(); }
-  /// Consumes the punctuator P if it is the current token.
-  bool skipPunct(llvm::StringRef P);
+  bool skipPunct(llvm::StringRef P) { return L.skipPunct(P); }
+  bool skipWord(llvm::StringRef W) { return L.skipWord(W); }
+  /// Consumes a word or a string, and returns its text without quotes and escapes.
+  std::string takeText();
   bool expectPunct(llvm::StringRef P);
   bool expectWord(llvm::StringRef W);
   /// Consumes `{…}` and sets Body to the text between the braces.
@@ -60,12 +65,17 @@ public:
   /// Error recovery: skips past the next `;` or to the start of the next item.
   void skipToNextItem();
 
-  /// Reports that Description was expected at the current token. Returns false.
-  bool expected(const llvm::Twine &Description);
-  /// Reports the current word as unknown and suggests the closest of \p
-  /// Candidates. Always returns false.
-  bool unknownWord(llvm::StringRef Description,
-                   llvm::ArrayRef<llvm::StringRef> Candidates);
+  /// Reports an error at the current token.
+  ParseFailure error(const llvm::Twine &Message) {
+    return Diags.error(token().Range, Message);
+  }
+  /// Reports that Description was expected at the current token, or that the
+  /// token is a misspelling of one of \p Keywords.
+  ParseFailure expected(const llvm::Twine &Description,
+                        llvm::ArrayRef<llvm::StringRef> Keywords = {});
+  /// Reports the current word as unknown and suggests the closest of \p Candidates.
+  ParseFailure unknownWord(llvm::StringRef Description,
+                           llvm::ArrayRef<llvm::StringRef> Candidates);
   /// Records the references to automaton variables (`$$name`) that \p P has
   /// parsed, to be resolved when the automaton is complete.
   void noteDollars(const CParser &P) {

@@ -6,7 +6,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "automaton/CConstant.h"
+#include "automaton/CParser.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSwitch.h"
 

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/CParser.h"
-#include "automaton/CConstant.h"
 #include "llvm/ADT/StringSwitch.h"
 
 using namespace llvm;
@@ -144,56 +143,47 @@ TextRange CParser::since(TextRange Begin) const {
 }
 
 std::unique_ptr<CExpr> CParser::make(CExpr::Kind K, TextRange Range,
-                                     StringRef Text) {
-  if (++Nodes > MaxNodes) {
-    Diags.error(Range, "the expression is too long; the limit is " +
-                           Twine(MaxNodes) + " operands and operators");
-    return nullptr;
-  }
+                                     StringRef Text, ExprPtr First,
+                                     ExprPtr Second) {
+  if (++Nodes > MaxNodes)
+    return Diags.error(Range, "the expression is too long; the limit is " +
+                                  Twine(MaxNodes) + " operands and operators");
   auto E = std::make_unique<CExpr>(K, Range);
   E->Text = Text.str();
+  if (First)
+    E->Operands.push_back(std::move(First));
+  if (Second)
+    E->Operands.push_back(std::move(Second));
   return E;
 }
 
 std::unique_ptr<CExpr> CParser::makeBinary(StringRef Op, ExprPtr Left,
                                            ExprPtr Right) {
   TextRange Range = {Left->Range.Buffer, Left->Range.Begin, Right->Range.End};
-  ExprPtr E = make(CExpr::Kind::Binary, Range, Op);
-  if (!E)
-    return nullptr;
-  E->Operands.push_back(std::move(Left));
-  E->Operands.push_back(std::move(Right));
-  return E;
+  return make(CExpr::Kind::Binary, Range, Op, std::move(Left),
+              std::move(Right));
 }
 
-std::unique_ptr<CExpr> CParser::unexpected(StringRef Expected) {
+ParseFailure CParser::unexpected(StringRef Expected) {
   const Token &T = L.token();
   if (T.is(Token::Kind::Bad))
-    return nullptr; // The lexer has reported the error.
+    return {}; // The lexer has reported the error.
   if (T.is(Token::Kind::Eof))
-    Diags.error(L.endOfPrevious(), "expected " + Expected);
-  else
-    Diags.error(T.Range, "expected " + Expected + " before '" + T.Text + "'");
-  return nullptr;
+    return Diags.error(L.endOfPrevious(), "expected " + Expected);
+  return Diags.error(T.Range,
+                     "expected " + Expected + " before '" + T.Text + "'");
 }
 
 bool CParser::expectPunct(StringRef P, StringRef Opened) {
-  if (L.token().isPunct(P)) {
-    L.advance();
+  if (L.skipPunct(P))
     return true;
-  }
-  if (Opened.empty())
-    unexpected(("'" + P + "'").str());
-  else
-    unexpected(("'" + P + "' to match '" + Opened + "'").str());
-  return false;
+  return unexpected(Opened.empty()
+                        ? ("'" + P + "'").str()
+                        : ("'" + P + "' to match '" + Opened + "'").str());
 }
 
 bool CParser::expectEnd() {
-  if (L.token().is(Token::Kind::Eof))
-    return true;
-  unexpected("an operator");
-  return false;
+  return L.token().is(Token::Kind::Eof) || unexpected("an operator");
 }
 
 std::unique_ptr<CExpr> CParser::parseExpression() { return parseBinary(1); }
@@ -222,10 +212,7 @@ std::unique_ptr<CExpr> CParser::parseConditions(bool AssignmentsCompare) {
     if (!E)
       return nullptr;
     All = std::move(E);
-    if (!L.token().isPunct(";"))
-      break;
-    L.advance();
-  } while (!L.token().is(Token::Kind::Eof));
+  } while (L.skipPunct(";") && !L.token().is(Token::Kind::Eof));
   return expectEnd() ? std::move(All) : nullptr;
 }
 
@@ -258,8 +245,7 @@ std::unique_ptr<CExpr> CParser::parseBinary(unsigned MinPrecedence) {
 
 std::unique_ptr<CExpr> CParser::parseConditionalTail(ExprPtr Condition) {
   ExprPtr Middle;
-  bool HasMiddle = !L.token().isPunct(":");
-  if (HasMiddle && !(Middle = parseExpression()))
+  if (!L.token().isPunct(":") && !(Middle = parseExpression()))
     return nullptr;
   if (!expectPunct(":", "?"))
     return nullptr;
@@ -268,13 +254,10 @@ std::unique_ptr<CExpr> CParser::parseConditionalTail(ExprPtr Condition) {
     return nullptr;
   TextRange Range = {Condition->Range.Buffer, Condition->Range.Begin,
                      Else->Range.End};
-  ExprPtr E = make(CExpr::Kind::Conditional, Range, "?:");
-  if (!E)
-    return nullptr;
-  E->Operands.push_back(std::move(Condition));
-  if (HasMiddle)
-    E->Operands.push_back(std::move(Middle));
-  E->Operands.push_back(std::move(Else));
+  ExprPtr E = make(CExpr::Kind::Conditional, Range, "?:", std::move(Condition),
+                   std::move(Middle));
+  if (E)
+    E->Operands.push_back(std::move(Else));
   return E;
 }
 
@@ -294,11 +277,13 @@ std::unique_ptr<CExpr> CParser::parseUnary() {
     return nullptr;
   StringRef Op = T.Text;
   L.advance();
+  return parsePrefixed(CExpr::Kind::Prefix, Begin, Op);
+}
+
+std::unique_ptr<CExpr> CParser::parsePrefixed(CExpr::Kind K, TextRange Begin,
+                                              StringRef Text) {
   ExprPtr Operand = parseUnary();
-  ExprPtr E = Operand ? make(CExpr::Kind::Prefix, since(Begin), Op) : nullptr;
-  if (E)
-    E->Operands.push_back(std::move(Operand));
-  return E;
+  return Operand ? make(K, since(Begin), Text, std::move(Operand)) : nullptr;
 }
 
 std::unique_ptr<CExpr> CParser::parseSizeof() {
@@ -319,12 +304,7 @@ std::unique_ptr<CExpr> CParser::parseSizeof() {
     }
     L = Saved;
   }
-  ExprPtr Operand = parseUnary();
-  ExprPtr E =
-      Operand ? make(CExpr::Kind::Prefix, since(Begin), "sizeof") : nullptr;
-  if (E)
-    E->Operands.push_back(std::move(Operand));
-  return E;
+  return parsePrefixed(CExpr::Kind::Prefix, Begin, "sizeof");
 }
 
 std::unique_ptr<CExpr> CParser::parsePostfix() {
@@ -340,12 +320,8 @@ std::unique_ptr<CExpr> CParser::parsePostfix() {
       ExprPtr Index = parseExpression();
       if (!Index || !expectPunct("]", "["))
         return nullptr;
-      ExprPtr Whole = make(CExpr::Kind::Subscript, since(Begin));
-      if (!Whole)
-        return nullptr;
-      Whole->Operands.push_back(std::move(E));
-      Whole->Operands.push_back(std::move(Index));
-      E = std::move(Whole);
+      E = make(CExpr::Kind::Subscript, since(Begin), "", std::move(E),
+               std::move(Index));
     } else if (Op == "." || (Op == "->" && !ArrowEnds)) {
       L.advance();
       if (!L.token().is(Token::Kind::Word) &&
@@ -353,19 +329,12 @@ std::unique_ptr<CExpr> CParser::parsePostfix() {
         return unexpected("the name of a member");
       std::string Name = L.token().Text.str();
       L.advance();
-      ExprPtr Whole = make(CExpr::Kind::Member, since(Begin), Op);
-      if (!Whole)
-        return nullptr;
-      Whole->MemberName = std::move(Name);
-      Whole->Operands.push_back(std::move(E));
-      E = std::move(Whole);
+      E = make(CExpr::Kind::Member, since(Begin), Op, std::move(E));
+      if (E)
+        E->MemberName = std::move(Name);
     } else if (Op == "++" || Op == "--") {
       L.advance();
-      ExprPtr Whole = make(CExpr::Kind::Postfix, since(Begin), Op);
-      if (!Whole)
-        return nullptr;
-      Whole->Operands.push_back(std::move(E));
-      E = std::move(Whole);
+      E = make(CExpr::Kind::Postfix, since(Begin), Op, std::move(E));
     } else {
       break;
     }
@@ -375,19 +344,17 @@ std::unique_ptr<CExpr> CParser::parsePostfix() {
 
 std::unique_ptr<CExpr> CParser::parseArguments(ExprPtr Callee) {
   TextRange Begin = Callee->Range;
-  ExprPtr Call = make(CExpr::Kind::Call, Begin);
+  ExprPtr Call = make(CExpr::Kind::Call, Begin, "", std::move(Callee));
   if (!Call)
     return nullptr;
-  Call->Operands.push_back(std::move(Callee));
   L.advance();
   while (!L.token().isPunct(")")) {
     ExprPtr Argument = parseAssignment();
     if (!Argument)
       return nullptr;
     Call->Operands.push_back(std::move(Argument));
-    if (!L.token().isPunct(","))
+    if (!L.skipPunct(","))
       break;
-    L.advance();
     if (L.token().isPunct(")"))
       return unexpected("an argument");
   }
@@ -406,10 +373,8 @@ std::unique_ptr<CExpr> CParser::parsePrimary() {
       E->Number = T.Number;
     break;
   case Token::Kind::Any:
-    if (M == Mode::Operation) {
-      Diags.error(T.Range, "'$?' can only appear in a pattern");
-      return nullptr;
-    }
+    if (M == Mode::Operation)
+      return Diags.error(T.Range, "'$?' can only appear in a pattern");
     E = make(CExpr::Kind::Any, T.Range, T.Text);
     break;
   case Token::Kind::Word:
@@ -427,28 +392,19 @@ std::unique_ptr<CExpr> CParser::parsePrimary() {
       E = make(CExpr::Kind::Name, T.Range, T.Text);
     break;
   case Token::Kind::Number:
-  case Token::Kind::Char: {
-    std::string Problem = checkConstant(T.Text);
-    if (!Problem.empty()) {
-      Diags.error(T.Range, Problem);
-      return nullptr;
-    }
+  case Token::Kind::Char:
+    if (const std::string Problem = checkConstant(T.Text); !Problem.empty())
+      return Diags.error(T.Range, Problem);
     E = make(CExpr::Kind::Number, T.Range, T.Text);
     break;
-  }
   case Token::Kind::String: {
-    std::vector<Token> Parts;
-    for (; L.token().is(Token::Kind::String); L.advance()) {
-      std::string Problem = checkConstant(L.token().Text);
-      if (!Problem.empty()) {
-        Diags.error(L.token().Range, Problem);
-        return nullptr;
-      }
-      Parts.push_back(L.token());
-    }
     std::string Text;
-    for (const Token &Part : Parts)
-      Text += (Text.empty() ? "" : " ") + Part.Text.str();
+    for (; L.token().is(Token::Kind::String); L.advance()) {
+      if (const std::string Problem = checkConstant(L.token().Text);
+          !Problem.empty())
+        return Diags.error(L.token().Range, Problem);
+      Text += (Text.empty() ? "" : " ") + L.token().Text.str();
+    }
     return make(CExpr::Kind::String, since(T.Range), Text);
   }
   case Token::Kind::Punct:
@@ -470,10 +426,9 @@ std::unique_ptr<CExpr> CParser::parseParenthesized() {
   TextRange Begin = L.token().Range;
   StringRef Rest = L.lookahead();
   L.advance();
-  if (L.token().isPunct("{")) {
-    Diags.error(L.token().Range, "a statement expression cannot be used here");
-    return nullptr;
-  }
+  if (L.token().isPunct("{"))
+    return Diags.error(L.token().Range,
+                       "a statement expression cannot be used here");
   // Without a symbol table, a cast to a typedef name is recognized in two
   // forms: `(T *)x`, since only a type can end in `*`, and `(T)x` where x can
   // only start an operand.
@@ -481,18 +436,13 @@ std::unique_ptr<CExpr> CParser::parseParenthesized() {
   if (!IsType && L.token().is(Token::Kind::Word)) {
     StringRef Inside =
         Rest.take_until([](char C) { return C == ')' || C == '('; });
-    if (Inside.size() < Rest.size() && Rest[Inside.size()] == ')' &&
-        Inside.rtrim().size() && Inside.rtrim().back() == '*')
-      IsType = true;
+    IsType = Rest.substr(Inside.size(), 1) == ")" &&
+             Inside.rtrim().take_back() == "*";
   }
   if (!IsType && L.token().is(Token::Kind::Word)) {
-    Lexer Saved = L;
-    L.advance();
-    if (L.token().isPunct(")")) {
-      L.advance();
-      IsType = startsCastOperand(L.token());
-    }
-    L = Saved;
+    Lexer Ahead = L;
+    Ahead.advance();
+    IsType = Ahead.skipPunct(")") && startsCastOperand(Ahead.token());
   }
   if (!IsType) {
     ExprPtr E = parseExpression();
@@ -505,18 +455,13 @@ std::unique_ptr<CExpr> CParser::parseParenthesized() {
   std::string Type;
   if (!parseTypeName(Type) || !expectPunct(")", "("))
     return nullptr;
-  if (L.token().isPunct("{")) {
-    Diags.error(L.token().Range, "a compound literal cannot be used here");
-    return nullptr;
-  }
+  if (L.token().isPunct("{"))
+    return Diags.error(L.token().Range,
+                       "a compound literal cannot be used here");
   Nesting Guard(*this);
   if (Guard.tooDeep())
     return nullptr;
-  ExprPtr Operand = parseUnary();
-  ExprPtr E = Operand ? make(CExpr::Kind::Cast, since(Begin), Type) : nullptr;
-  if (E)
-    E->Operands.push_back(std::move(Operand));
-  return E;
+  return parsePrefixed(CExpr::Kind::Cast, Begin, Type);
 }
 
 /// Collects the tokens up to the `)` that closes the type. Rejects only tokens
@@ -534,7 +479,7 @@ bool CParser::parseTypeName(std::string &Spelling) {
       --Open;
     else if (!T.is(Token::Kind::Word) && !T.is(Token::Kind::Number) &&
              !T.isPunct("*") && !T.isPunct(",") && !T.isPunct("..."))
-      return unexpected("')' at the end of a type") != nullptr;
+      return unexpected("')' at the end of a type");
     Tokens.push_back(T);
   }
   Spelling = joinTokens(Tokens);

@@ -70,11 +70,12 @@ public:
   };
   using ExprPtr = std::unique_ptr<CExpr>;
 
-  /// Creates an expression node. Reports an error and returns null if the limit
-  /// on the number of nodes is exceeded.
-  ExprPtr make(CExpr::Kind K, TextRange Range, llvm::StringRef Text = "");
-  /// Reports that Expected was expected at the current token. Returns null.
-  ExprPtr unexpected(llvm::StringRef Expected);
+  /// Creates an expression node with up to two operands. Reports an error and
+  /// returns null if the limit on the number of nodes is exceeded.
+  ExprPtr make(CExpr::Kind K, TextRange Range, llvm::StringRef Text = "",
+               ExprPtr First = nullptr, ExprPtr Second = nullptr);
+  /// Reports that Expected was expected at the current token.
+  ParseFailure unexpected(llvm::StringRef Expected);
   bool expectPunct(llvm::StringRef P, llvm::StringRef Opened = "");
   TextRange since(TextRange Begin) const;
 
@@ -82,6 +83,8 @@ private:
   ExprPtr parseBinary(unsigned MinPrecedence);
   ExprPtr parseConditionalTail(ExprPtr Condition);
   ExprPtr parseUnary();
+  /// Parses the operand of the prefix operator or cast that starts at \p Begin.
+  ExprPtr parsePrefixed(CExpr::Kind K, TextRange Begin, llvm::StringRef Text);
   ExprPtr parsePostfix();
   ExprPtr parsePrimary();
   ExprPtr parseParenthesized();
@@ -124,6 +127,16 @@ bool isActionKeyword(llvm::StringRef Word);
 unsigned binaryPrecedence(llvm::StringRef Op);
 /// Whether Op is `=` or a compound assignment.
 bool isAssignmentOperator(llvm::StringRef Op);
+
+/// Whether \p E is an assignment, `++` or `--`.
+inline bool writesOperand(const CExpr &E) {
+  return E.Text == "++" || E.Text == "--" ||
+         (E.K == CExpr::Kind::Binary && isAssignmentOperator(E.Text));
+}
+
+/// Validates a number, character constant or string literal token. Returns an
+/// error message, or an empty string if the token is well formed.
+std::string checkConstant(llvm::StringRef Text);
 
 /// What a built-in function of the automata language operates on
 /// (BuildingBlocks.def).

@@ -74,61 +74,57 @@ static bool refuseStatement(CParser &P) {
 
 static std::unique_ptr<CStmt> parseStatement(CParser &P);
 
+static bool isNullStatement(const CStmt &S) {
+  return S.K == CStmt::Kind::Expression && !S.Expr;
+}
+
+/// Parses a statement and appends it to \p Block, unless it is a null statement.
+static bool parseBlockItem(CParser &P, CStmt &Block) {
+  std::unique_ptr<CStmt> S = parseStatement(P);
+  if (!S)
+    return false;
+  if (!isNullStatement(*S))
+    Block.Children.push_back(std::move(S));
+  return true;
+}
+
 static std::unique_ptr<CStmt> parseBlock(CParser &P) {
   TextRange Begin = P.L.token().Range;
   auto Block = std::make_unique<CStmt>(CStmt::Kind::Block, Begin);
   P.L.advance();
-  while (!P.L.token().isPunct("}")) {
-    if (P.L.token().is(Token::Kind::Eof)) {
-      P.unexpected("'}' to match '{'");
+  while (!P.L.skipPunct("}")) {
+    if (P.L.token().is(Token::Kind::Eof))
+      return P.unexpected("'}' to match '{'");
+    if (!parseBlockItem(P, *Block))
       return nullptr;
-    }
-    std::unique_ptr<CStmt> S = parseStatement(P);
-    if (!S)
-      return nullptr;
-    if (S->K != CStmt::Kind::Expression || S->Expr)
-      Block->Children.push_back(std::move(S));
   }
-  P.L.advance();
   Block->Range = P.since(Begin);
   return Block;
+}
+
+static bool parseBranch(CParser &P, CStmt &If) {
+  if (P.L.token().is(Token::Kind::Eof))
+    return P.unexpected("a statement");
+  std::unique_ptr<CStmt> Branch = parseStatement(P);
+  if (!Branch)
+    return false;
+  // Represent an empty branch as an empty block, to avoid null expressions.
+  if (isNullStatement(*Branch))
+    Branch->K = CStmt::Kind::Block;
+  If.Children.push_back(std::move(Branch));
+  return true;
 }
 
 static std::unique_ptr<CStmt> parseIf(CParser &P) {
   TextRange Begin = P.L.token().Range;
   auto S = std::make_unique<CStmt>(CStmt::Kind::If, Begin);
   P.L.advance();
-  if (!P.L.token().isPunct("(")) {
-    P.unexpected("'('");
+  if (!P.expectPunct("("))
     return nullptr;
-  }
-  P.L.advance();
   S->Expr = P.parseExpression();
-  if (!S->Expr || !P.expectPunct(")", "("))
+  if (!S->Expr || !P.expectPunct(")", "(") || !parseBranch(P, *S) ||
+      (P.L.skipWord("else") && !parseBranch(P, *S)))
     return nullptr;
-  if (P.L.token().is(Token::Kind::Eof)) {
-    P.unexpected("a statement");
-    return nullptr;
-  }
-  std::unique_ptr<CStmt> Then = parseStatement(P);
-  if (!Then)
-    return nullptr;
-  S->Children.push_back(std::move(Then));
-  if (P.L.token().isWord("else")) {
-    P.L.advance();
-    if (P.L.token().is(Token::Kind::Eof)) {
-      P.unexpected("a statement");
-      return nullptr;
-    }
-    std::unique_ptr<CStmt> Else = parseStatement(P);
-    if (!Else)
-      return nullptr;
-    S->Children.push_back(std::move(Else));
-  }
-  // Represent an empty branch as an empty block, to avoid null expressions.
-  for (std::unique_ptr<CStmt> &Child : S->Children)
-    if (Child->K == CStmt::Kind::Expression && !Child->Expr)
-      Child = std::make_unique<CStmt>(CStmt::Kind::Block, Child->Range);
   S->Range = P.since(Begin);
   return S;
 }
@@ -159,14 +155,9 @@ static std::unique_ptr<CStmt> parseStatement(CParser &P) {
 
 std::unique_ptr<CStmt> parseStatements(CParser &P, TextRange Body) {
   auto Block = std::make_unique<CStmt>(CStmt::Kind::Block, Body);
-  while (!P.L.token().is(Token::Kind::Eof)) {
-    std::unique_ptr<CStmt> S = parseStatement(P);
-    if (!S)
+  while (!P.L.token().is(Token::Kind::Eof))
+    if (!parseBlockItem(P, *Block))
       return nullptr;
-    // Drop null statements.
-    if (S->K != CStmt::Kind::Expression || S->Expr)
-      Block->Children.push_back(std::move(S));
-  }
   return Block;
 }
 
@@ -194,35 +185,29 @@ static bool parseDeclaration(CParser &P, CPattern &Pattern) {
       Pattern.Expr->Number = T.Number;
       break;
     }
-    if (!T.is(Token::Kind::Word) && !T.isPunct("*"))
-      return P.unexpected("the declared name") != nullptr;
+    if ((!T.is(Token::Kind::Word) && !T.isPunct("*")) ||
+        P.L.token().is(Token::Kind::Eof))
+      return P.unexpected("the declared name");
     Type.push_back(T);
-    if (P.L.token().is(Token::Kind::Eof))
-      return P.unexpected("the declared name") != nullptr;
   }
   Pattern.Text = joinTokens(Type);
   if (P.L.token().isPunct("[") || P.L.token().isPunct("(") ||
-      P.L.token().isPunct(",")) {
-    P.Diags.error(P.L.token().Range,
-                  "a declaration in a pattern must declare a single variable, "
-                  "not an array or a function");
-    return false;
-  }
-  if (!P.L.token().isPunct("="))
+      P.L.token().isPunct(","))
+    return P.Diags.error(
+        P.L.token().Range,
+        "a declaration in a pattern must declare a single variable, "
+        "not an array or a function");
+  if (!P.L.skipPunct("="))
     return true;
-  P.L.advance();
   Pattern.Init = P.parseAssignment();
   return Pattern.Init != nullptr;
 }
 
 bool parsePattern(CParser &P, CPattern &Pattern) {
-  if (P.L.token().is(Token::Kind::Eof)) {
-    P.Diags.error(Pattern.Range, "the pattern is empty");
-    return false;
-  }
-  if (P.L.token().isWord("return")) {
+  if (P.L.token().is(Token::Kind::Eof))
+    return P.Diags.error(Pattern.Range, "the pattern is empty");
+  if (P.L.skipWord("return")) {
     Pattern.K = CPattern::Kind::Return;
-    P.L.advance();
     bool Bare = P.L.token().isPunct(";") || P.L.token().is(Token::Kind::Eof);
     if (!Bare && !(Pattern.Expr = P.parseExpression()))
       return false;
@@ -232,16 +217,14 @@ bool parsePattern(CParser &P, CPattern &Pattern) {
   } else if (!(Pattern.Expr = P.parseExpression())) {
     return false;
   }
-  if (P.L.token().isPunct(";"))
-    P.L.advance();
+  P.L.skipPunct(";");
   if (P.L.token().is(Token::Kind::Eof))
     return true;
   if (P.L.token().is(Token::Kind::Bad))
     return false;
-  P.Diags.error(P.L.token().Range,
-                "a pattern can match only one operation; unexpected '" +
-                    P.L.token().Text + "' after it");
-  return false;
+  return P.Diags.error(P.L.token().Range,
+                       "a pattern can match only one operation; unexpected '" +
+                           P.L.token().Text + "' after it");
 }
 
 } // namespace transver

@@ -9,9 +9,6 @@
 //===----------------------------------------------------------------------===//
 
 #include "automaton/Check.h"
-#include "automaton/Sets.h"
-#include "llvm/ADT/SmallBitVector.h"
-#include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
 
 using namespace llvm;
@@ -26,104 +23,66 @@ namespace {
 
 template <typename T>
 void checkTwice(const std::vector<T> &Items, StringRef Description,
-                DiagnosticSink &Diags) {
+                DiagnosticSink &Diags, TextRange T::*Place = &T::Range) {
   StringMap<const T *> Seen;
   for (const T &Item : Items) {
     auto Inserted = Seen.try_emplace(Item.Name, &Item);
-    if (Inserted.second)
+    if (Inserted.second || Item.Name.empty())
       continue;
-    Diags.error(Item.Range,
+    Diags.error(Item.*Place,
                 Description + " '" + Twine(Item.Name) + "' is defined twice");
-    Diags.note(Inserted.first->second->Range, "previous definition is here");
+    Diags.note(Inserted.first->second->*Place, "previous definition is here");
   }
 }
 
-class StateResolver {
-public:
-  StateResolver(Automaton &A, const PendingNames &Pending, ParseOptions Options,
-                DiagnosticSink &Diags)
-      : A(A), Pending(Pending), Options(Options), Diags(Diags) {
-    for (unsigned I = 0; I != A.States.size(); ++I) {
-      Index.try_emplace(A.States[I].Name, I);
-      Names.push_back(A.States[I].Name);
-    }
-  }
-
-  void resolve() {
-    for (const PendingNames::Goto &G : Pending.Gotos) {
-      // The transition was dropped because of an error after its GOTO.
-      if (G.State >= A.States.size() ||
-          G.Transition >= A.States[G.State].Transitions.size())
-        continue;
-      resolveGoto(A.States[G.State].Transitions[G.Transition], G);
-    }
-    resolveInitial();
-  }
-
-private:
-  void resolveGoto(Transition &T, const PendingNames::Goto &G) {
-    auto Found = Index.find(G.Name);
-    if (Found != Index.end()) {
+void resolveStates(Automaton &A, const PendingNames &Pending,
+                   ParseOptions Options, DiagnosticSink &Diags) {
+  StringMap<unsigned> Index;
+  for (unsigned I = 0; I != A.States.size(); ++I)
+    Index.try_emplace(A.States[I].Name, I);
+  // Only CPAchecker's condition files may name undefined states.
+  const bool MayBeUndefined =
+      Options.UndefinedStateIsResidual && A.K != Automaton::Kind::Condition;
+  const auto Unknown = [&](StringRef Name, TextRange Range) {
+    Diags.misspelled(Range, "unknown state '" + Name + "'",
+                     nearestName(Name, A.States));
+  };
+  for (const PendingNames::Goto &G : Pending.Gotos) {
+    // The transition was dropped because of an error after its GOTO.
+    if (G.State >= A.States.size() ||
+        G.Transition >= A.States[G.State].Transitions.size())
+      continue;
+    Transition &T = A.States[G.State].Transitions[G.Transition];
+    if (const auto Found = Index.find(G.Name); Found != Index.end()) {
       T.ToState = Found->second;
-      return;
-    }
-    if (G.Name == "ERROR" || G.Name == "STOP" || G.Name == "BREAK") {
+    } else if (G.Name == "ERROR" || G.Name == "STOP" || G.Name == "BREAK") {
       T.To = G.Name == "ERROR"  ? Transition::Target::Error
              : G.Name == "STOP" ? Transition::Target::Stop
                                 : Transition::Target::Break;
-      return;
+    } else {
+      T.ToState = ResidualState;
+      if (!MayBeUndefined && !Pending.HasUnparsedState)
+        Unknown(G.Name, G.Range);
     }
-    T.ToState = ResidualState;
-    // Only CPAchecker's condition files may name undefined states.
-    if ((!Options.UndefinedStateIsResidual ||
-         A.K == Automaton::Kind::Condition) &&
-        !Pending.HasUnparsedState)
-      unknownState(G.Name, G.Range);
   }
-
-  void resolveInitial() {
-    if (Pending.HasUnparsedState)
-      return;
-    if (Pending.Initial.empty()) {
-      Diags.error(A.NameRange,
-                  "automaton '" + Twine(A.Name) + "' has no INITIAL STATE");
-      return;
-    }
-    auto Found = Index.find(Pending.Initial);
-    if (Found == Index.end() && Options.UndefinedStateIsResidual &&
-        A.K != Automaton::Kind::Condition)
-      A.Initial = ResidualState;
-    else if (Found == Index.end())
-      unknownState(Pending.Initial, Pending.InitialRange);
-    else
-      A.Initial = Found->second;
-  }
-
-  void unknownState(StringRef Name, TextRange Range) {
-    StringRef Nearest = nearestWord(Name, Names);
-    Diags.error(Range, "unknown state '" + Name + "'" + didYouMean(Nearest),
-                Nearest);
-  }
-
-  Automaton &A;
-  const PendingNames &Pending;
-  ParseOptions Options;
-  DiagnosticSink &Diags;
-  StringMap<unsigned> Index;
-  std::vector<StringRef> Names;
-};
+  if (Pending.HasUnparsedState)
+    return;
+  if (Pending.Initial.empty())
+    Diags.error(A.NameRange, "automaton '" + A.Name + "' has no INITIAL STATE");
+  else if (Index.count(Pending.Initial))
+    A.Initial = Index[Pending.Initial];
+  else if (MayBeUndefined)
+    A.Initial = ResidualState;
+  else
+    Unknown(Pending.Initial, Pending.InitialRange);
+}
 
 void checkDollars(const Automaton &A, const PendingNames &Pending,
                   DiagnosticSink &Diags) {
-  std::vector<StringRef> Names;
-  for (const Local &Variable : A.Locals)
-    Names.push_back(Variable.Name);
-  for (const ElementSet &Set : A.ElementSets)
-    Names.push_back(Set.Name);
   for (const DollarName &D : Pending.Dollars) {
-    if (is_contained(Names, D.Name))
+    if (findNamed(A.Locals, D.Name) || findNamed(A.ElementSets, D.Name))
       continue;
-    StringRef Nearest = nearestWord(D.Name, Names);
+    StringRef Nearest = nearestName(D.Name, A.Locals, A.ElementSets);
     Diags.error(D.Range,
                 "unknown automaton variable '" + Twine(D.Name) + "'" +
                     didYouMean(Nearest),
@@ -246,18 +205,16 @@ void checkAutomaton(Automaton &A, const PendingNames &Pending,
   checkTwice(A.Locals, "automaton variable", Diags);
   checkTwice(A.ElementSets, "set", Diags);
   for (const ElementSet &Set : A.ElementSets)
-    for (const Local &Variable : A.Locals)
-      if (Variable.Name == Set.Name)
-        Diags.error(Set.Range, "'" + Twine(Set.Name) +
-                                   "' is already an automaton variable");
+    if (findNamed(A.Locals, Set.Name))
+      Diags.error(Set.Range,
+                  "'" + Twine(Set.Name) + "' is already an automaton variable");
   checkTwice(A.Shadows, "shadow", Diags);
   checkTwice(A.BlockSets, "set of blocks", Diags);
   if (A.States.empty() && !Pending.HasUnparsedState)
     Diags.error(A.NameRange, "automaton '" + Twine(A.Name) + "' has no states");
   else
-    StateResolver(A, Pending, Options, Diags).resolve();
-  bool PerRun = A.ForEach == Automaton::Each::Loop ||
-                A.ForEach == Automaton::Each::Function;
+    resolveStates(A, Pending, Options, Diags);
+  const bool PerRun = A.isPerLoopOrFunction();
   if (!A.Shadows.empty() && !PerRun && !Pending.HasUnparsedState)
     Diags.error(
         A.Shadows.front().Range,
@@ -280,18 +237,7 @@ void checkAutomaton(Automaton &A, const PendingNames &Pending,
 }
 
 void checkFile(const std::vector<Automaton> &Automata, DiagnosticSink &Diags) {
-  StringMap<const Automaton *> Seen;
-  for (const Automaton &A : Automata) {
-    if (A.Name.empty())
-      continue;
-    auto Inserted = Seen.try_emplace(A.Name, &A);
-    if (Inserted.second)
-      continue;
-    Diags.error(A.NameRange,
-                "automaton '" + Twine(A.Name) + "' is defined twice");
-    Diags.note(Inserted.first->second->NameRange,
-               "previous definition is here");
-  }
+  checkTwice(Automata, "automaton", Diags, &Automaton::NameRange);
 }
 
 } // namespace transver

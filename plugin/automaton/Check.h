@@ -33,6 +33,26 @@ struct PendingNames {
   bool HasHeaders = false;
 };
 
+/// Returns the first of the declarations \p Items that has \p Name, or null.
+template <typename T>
+const T *findNamed(const std::vector<T> &Items, llvm::StringRef Name) {
+  for (const T &Item : Items)
+    if (Item.Name == Name)
+      return &Item;
+  return nullptr;
+}
+
+/// Returns the name in one of the \p Lists of declarations that is closest to
+/// \p Word, or an empty string if none is close.
+template <typename... T>
+llvm::StringRef nearestName(llvm::StringRef Word,
+                            const std::vector<T> &...Lists) {
+  std::vector<llvm::StringRef> Names;
+  const auto Add = [&](const auto &Item) { Names.push_back(Item.Name); };
+  (llvm::for_each(Lists, Add), ...);
+  return nearestWord(Word, Names);
+}
+
 /// Resolves the state names in A and reports its semantic errors.
 void checkAutomaton(Automaton &A, const PendingNames &Pending,
                     ParseOptions Options, DiagnosticSink &Diags);

@@ -24,66 +24,46 @@ const StringRef BlockWords[] = {
 // Captures
 //===----------------------------------------------------------------------===//
 
+/// Adds the captures in the pattern \p E to \p Bound.
+void collectCaptures(const CExpr &E, bool Negated, SmallBitVector &Bound,
+                     DiagnosticSink &Diags) {
+  if (E.K == CExpr::Kind::Capture) {
+    if (E.Number == 0)
+      Diags.error(
+          E.Range,
+          "'$0' is the whole matched expression; captures begin with '$1'");
+    else if (Negated)
+      Diags.error(E.Range,
+                  "'" + E.Text +
+                      "' in a negated trigger binds nothing; use '$?'");
+    else if (Bound.test(E.Number))
+      Diags.error(E.Range, "'" + E.Text + "' is bound twice in one pattern");
+    Bound.set(E.Number);
+  }
+  for (const auto &Operand : E.Operands)
+    collectCaptures(*Operand, Negated, Bound, Diags);
+}
+
 /// Computes the captures (`$1`, ...) that a trigger binds whenever it fires.
-class Captures {
-public:
-  explicit Captures(DiagnosticSink &Diags) : Diags(Diags) {}
-
-  SmallBitVector boundBy(const Trigger &T, bool Negated = false) {
-    SmallBitVector Bound(CaptureCount);
-    switch (T.K) {
-    case Trigger::Kind::Pattern:
-      collect(T.Pattern, Negated, Bound);
-      break;
-    case Trigger::Kind::Not:
-      boundBy(*T.Operands.front(), /*Negated=*/true);
-      break;
-    case Trigger::Kind::And:
-      for (const auto &Operand : T.Operands)
-        Bound |= boundBy(*Operand, Negated);
-      break;
-    case Trigger::Kind::Or:
-      Bound.set();
-      for (const auto &Operand : T.Operands)
-        Bound &= boundBy(*Operand, Negated);
-      break;
-    default:
-      break;
-    }
-    return Bound;
+SmallBitVector boundBy(const Trigger &T, DiagnosticSink &Diags,
+                       bool Negated = false) {
+  SmallBitVector Bound(CaptureCount, T.K == Trigger::Kind::Or);
+  if (T.K == Trigger::Kind::Pattern) {
+    Bound[0] = T.Pattern.K == CPattern::Kind::Expression && !Negated;
+    for (const CExpr *Part : {T.Pattern.Expr.get(), T.Pattern.Init.get()})
+      if (Part)
+        collectCaptures(*Part, Negated, Bound, Diags);
   }
-
-private:
-  void collect(const CPattern &P, bool Negated, SmallBitVector &Bound) {
-    if (P.K == CPattern::Kind::Expression && !Negated)
-      Bound.set(0);
-    if (P.Expr)
-      collect(*P.Expr, Negated, Bound);
-    if (P.Init)
-      collect(*P.Init, Negated, Bound);
+  for (const auto &Operand : T.Operands) {
+    const SmallBitVector Own =
+        boundBy(*Operand, Diags, Negated || T.K == Trigger::Kind::Not);
+    if (T.K == Trigger::Kind::And)
+      Bound |= Own;
+    else if (T.K == Trigger::Kind::Or)
+      Bound &= Own;
   }
-
-  void collect(const CExpr &E, bool Negated, SmallBitVector &Bound) {
-    if (E.K == CExpr::Kind::Capture) {
-      if (E.Number == 0)
-        Diags.error(
-            E.Range,
-            "'$0' is the whole matched expression; captures begin with '$1'");
-      else if (Negated)
-        Diags.error(E.Range,
-                    "'" + Twine(E.Text) +
-                        "' in a negated trigger binds nothing; use '$?'");
-      else if (Bound.test(E.Number))
-        Diags.error(E.Range,
-                    "'" + Twine(E.Text) + "' is bound twice in one pattern");
-      Bound.set(E.Number);
-    }
-    for (const auto &Operand : E.Operands)
-      collect(*Operand, Negated, Bound);
-  }
-
-  DiagnosticSink &Diags;
-};
+  return Bound;
+}
 
 //===----------------------------------------------------------------------===//
 // Operations
@@ -113,10 +93,7 @@ public:
   /// Checks a test in a trigger: it may read only automaton variables and
   /// captures, and must have no side effects.
   void checkTest(const CExpr &E) {
-    if ((E.K == CExpr::Kind::Call && !mayCallMacro(E)) ||
-        (E.K == CExpr::Kind::Binary && isAssignmentOperator(E.Text)) ||
-        E.K == CExpr::Kind::Postfix ||
-        (E.K == CExpr::Kind::Prefix && (E.Text == "++" || E.Text == "--"))) {
+    if ((E.K == CExpr::Kind::Call && !mayCallMacro(E)) || writesOperand(E)) {
       Diags.error(
           E.Range,
           "a trigger cannot have side effects; put operations after '->'");
@@ -124,37 +101,29 @@ public:
     }
     if (E.K == CExpr::Kind::Capture)
       checkCapture(E.Number, E.Range);
-    if (E.K == CExpr::Kind::Name && !findLocal(E.Text) && !isDeferred(E))
+    if (E.K == CExpr::Kind::Name && !findNamed(A.Locals, E.Text) &&
+        !isDeferred(E))
       noVariable(E, "a trigger can test only automaton variables");
     for (const auto &Operand : E.Operands)
       checkTest(*Operand);
   }
 
   void check(const CExpr &E) {
-    switch (E.K) {
-    case CExpr::Kind::Capture:
+    if (E.K == CExpr::Kind::Capture)
       checkCapture(E.Number, E.Range);
-      break;
-    case CExpr::Kind::Binary: {
-      if (isAssignmentOperator(E.Text) &&
-          // Sets.cpp checks updates of set elements.
-          E.Operands[0]->K != CExpr::Kind::Element)
-        checkWritten(*E.Operands[0]);
-      break;
-    }
-    case CExpr::Kind::Prefix:
-      if (E.Text == "++" || E.Text == "--" || E.Text == "&")
-        checkWritten(*E.Operands[0]);
-      break;
-    case CExpr::Kind::Postfix:
+    // Sets.cpp checks assignments to set elements.
+    const bool UpdatesSet =
+        E.K == CExpr::Kind::Binary && E.Operands[0]->K == CExpr::Kind::Element;
+    if ((writesOperand(E) && !UpdatesSet) ||
+        (E.K == CExpr::Kind::Prefix && E.Text == "&"))
       checkWritten(*E.Operands[0]);
-      break;
-    case CExpr::Kind::Call:
-      if (!mayCallMacro(E))
-        return checkCall(E);
-      break;
-    default:
-      break;
+    if (E.K == CExpr::Kind::Call && !mayCallMacro(E)) {
+      if (checkCall(E))
+        // Skip the name of the set, which is not a variable.
+        for (const auto &Argument : drop_begin(
+                 E.Operands, isBlockSetWord(E.Operands[0]->Text) ? 2 : 1))
+          check(*Argument);
+      return;
     }
     bool Was = Negated;
     Negated |=
@@ -197,9 +166,8 @@ public:
       if (!IsPlace && !Keyword.getAsInteger(10, Number) &&
           Number < CaptureCount)
         checkCapture(Number, Range);
-      if (IsPlace && !findLocal(Keyword) &&
-          none_of(A.BlockSets,
-                  [&](const auto &B) { return B.Name == Keyword; }))
+      if (IsPlace && !findNamed(A.Locals, Keyword) &&
+          !findNamed(A.BlockSets, Keyword))
         Diags.error(
             Range,
             "'@' must be followed by a variable or a set of blocks, and '" +
@@ -220,17 +188,15 @@ private:
     return E.K == CExpr::Kind::Name && DeferredNames != Deferred::None &&
            (DeferredNames == Deferred::All || looksLikeMacro(E.Text) ||
             E.Parenthesized) &&
-           !findLocal(E.Text) && !is_contained(BlockWords, E.Text);
+           !findNamed(A.Locals, E.Text) && !is_contained(BlockWords, E.Text);
   }
 
   bool mayCallMacro(const CExpr &Call) const {
     // Only building blocks take a shadow or a set of blocks.
-    const auto IsArgument = [&](const auto &Declared) {
-      return Call.Operands.size() > 1 &&
-             Call.Operands[1]->Text == Declared.Name;
-    };
-    return isDeferred(*Call.Operands[0]) && none_of(A.Shadows, IsArgument) &&
-           none_of(A.BlockSets, IsArgument);
+    const StringRef First =
+        Call.Operands.size() > 1 ? StringRef(Call.Operands[1]->Text) : "";
+    return isDeferred(*Call.Operands[0]) && !findNamed(A.Shadows, First) &&
+           !findNamed(A.BlockSets, First);
   }
 
   void checkCapture(unsigned Number, TextRange Range) {
@@ -251,24 +217,9 @@ private:
                                 : "the trigger binds " + Twine(Names));
   }
 
-  const Local *findLocal(StringRef Name) const {
-    for (const Local &Variable : A.Locals)
-      if (Variable.Name == Name)
-        return &Variable;
-    return nullptr;
-  }
-
   void noVariable(const CExpr &Name, StringRef Rule) {
-    std::vector<StringRef> Names;
-    for (const Local &V : A.Locals)
-      Names.push_back(V.Name);
-    for (const ElementSet &Set : A.ElementSets)
-      Names.push_back(Set.Name);
-    StringRef Nearest = nearestWord(Name.Text, Names);
-    Diags.error(Name.Range,
-                Rule + ", and '" + Twine(Name.Text) + "' is not one" +
-                    didYouMean(Nearest),
-                Nearest);
+    Diags.misspelled(Name.Range, Rule + ", and '" + Name.Text + "' is not one",
+                     nearestName(Name.Text, A.Locals, A.ElementSets));
   }
 
   /// Checks that E is an automaton variable, or a field or array element of
@@ -277,24 +228,19 @@ private:
   void checkWritten(const CExpr &E) {
     const CExpr *Root = &E;
     unsigned Subscripts = 0;
-    for (;;) {
-      if (Root->K == CExpr::Kind::Subscript) {
-        ++Subscripts;
-      } else if (Root->K == CExpr::Kind::Member && Root->Text == ".") {
-        // Reject `x.member[i]`: the member's type is not known here, and it may
-        // be a pointer into the program's memory.
-        if (Subscripts > 0)
-          break;
-      } else {
-        break;
-      }
+    // Reject `x.member[i]`: the member's type is not known here, and it may
+    // be a pointer into the program's memory.
+    while (
+        Root->K == CExpr::Kind::Subscript ||
+        (Root->K == CExpr::Kind::Member && Root->Text == "." && !Subscripts)) {
+      Subscripts += Root->K == CExpr::Kind::Subscript;
       Root = Root->Operands[0].get();
     }
     if (Root->K != CExpr::Kind::Name) {
       Diags.error(E.Range, "operations can modify only automaton variables");
       return;
     }
-    const Local *Variable = findLocal(Root->Text);
+    const Local *Variable = findNamed(A.Locals, Root->Text);
     if (!Variable)
       return noVariable(*Root,
                         "operations can modify only automaton variables");
@@ -310,7 +256,9 @@ private:
     }
   }
 
-  void checkCall(const CExpr &Call) {
+  /// Checks the form of a call of a building block. Returns true if its
+  /// arguments remain to be checked.
+  bool checkCall(const CExpr &Call) {
     const CExpr &Callee = *Call.Operands[0];
     size_t Arguments = Call.Operands.size() - 1;
     int Wanted = Callee.K != CExpr::Kind::Name
@@ -326,52 +274,40 @@ private:
       // Suggest a built-in function only for upper-case names.
       StringRef Nearest =
           Name == Name.upper() ? nearestWord(Name, BlockWords) : StringRef();
-      Diags.error(Callee.Range,
-                  "operations can call only building blocks" +
-                      didYouMean(Nearest),
-                  Nearest);
-      return;
+      return Diags.misspelled(
+          Callee.Range, "operations can call only building blocks", Nearest);
     }
-    if (Arguments != static_cast<size_t>(Wanted)) {
-      Diags.error(Call.Range, "'" + Twine(Callee.Text) + "' takes " +
-                                  (Wanted == 0   ? "no argument"
-                                   : Wanted == 1 ? "one argument"
-                                   : Wanted == 2 ? "two arguments"
-                                   : Wanted == 3 ? "three arguments"
-                                                 : "four arguments") +
-                                  ", not " + Twine(Arguments));
-      return;
+    if (Arguments != static_cast<size_t>(Wanted))
+      return Diags.error(Call.Range, "'" + Twine(Callee.Text) + "' takes " +
+                                         (Wanted == 0   ? "no argument"
+                                          : Wanted == 1 ? "one argument"
+                                          : Wanted == 2 ? "two arguments"
+                                          : Wanted == 3 ? "three arguments"
+                                                        : "four arguments") +
+                                         ", not " + Twine(Arguments));
+    if (Callee.Text == "TELL" && &Call != OwnStatement)
+      return Diags.error(Call.Range,
+                         "'TELL' has no value; use it as a statement in a DO");
+    if (Arguments == 0)
+      return true;
+    const CExpr &First = *Call.Operands[1];
+    if (Callee.Text == "SAVE" || Callee.Text == "DIFFERS") {
+      checkShadow(First, Callee.Text);
+      return false;
     }
-    if (Callee.Text == "TELL" && &Call != OwnStatement) {
-      Diags.error(Call.Range,
-                  "'TELL' has no value; use it as a statement in a DO");
-      return;
-    }
-    if (Callee.Text == "SAVE" || Callee.Text == "DIFFERS")
-      return checkShadow(*Call.Operands[1], Callee.Text);
-    if (Callee.Text == "MEMBER" && Call.Operands[2]->K != CExpr::Kind::String) {
-      Diags.error(Call.Operands[2]->Range, "'MEMBER' takes a name in quotes");
-      return;
-    }
+    if (Callee.Text == "MEMBER" && Call.Operands[2]->K != CExpr::Kind::String)
+      return Diags.error(Call.Operands[2]->Range,
+                         "'MEMBER' takes a name in quotes");
     if ((isObjectWord(Callee.Text) || Callee.Text == "MEMBER" ||
-         (Callee.Text == "TELL" && Arguments == 1)) &&
-        Call.Operands[1]->K != CExpr::Kind::Capture) {
-      Diags.error(Call.Operands[1]->Range,
-                  "'" + Twine(Callee.Text) + "' takes a capture, as in '$1'");
-      return;
-    }
-    if (isBlockSetWord(Callee.Text) && !checkBlockSet(Call))
-      return;
-    if (Callee.Text == "FITS" && (Call.Operands[1]->K != CExpr::Kind::Capture ||
-                                  Call.Operands[1]->Number != 0)) {
-      Diags.error(Call.Operands[1]->Range,
-                  "'FITS' takes '$0', the matched operation");
-      return;
-    }
-    // Skip the name of the set, which is not a variable.
-    for (size_t I = isBlockSetWord(Callee.Text) ? 2 : 1;
-         I != Call.Operands.size(); ++I)
-      check(*Call.Operands[I]);
+         Callee.Text == "TELL") &&
+        First.K != CExpr::Kind::Capture)
+      return Diags.error(First.Range,
+                         "'" + Callee.Text + "' takes a capture, as in '$1'");
+    if (Callee.Text == "FITS" &&
+        (First.K != CExpr::Kind::Capture || First.Number != 0))
+      return Diags.error(First.Range,
+                         "'FITS' takes '$0', the matched operation");
+    return !isBlockSetWord(Callee.Text) || checkBlockSet(Call);
   }
 
   /// Checks an operation on a set of allocations (`BLOCKS`). Such sets may be
@@ -382,60 +318,36 @@ private:
     StringRef Keyword = Call.Operands[0]->Text;
     const CExpr &Set = *Call.Operands[1];
     bool IsQuery = Keyword == "HAS" || Keyword == "WITHIN" || Keyword == "LOST";
-    if (IsQuery && (!InAssertion || (Keyword != "LOST" && Negated))) {
-      Diags.error(Call.Range,
-                  "'" + Keyword + "' can only appear in an ASSERT" +
-                      (Keyword != "LOST" ? " and must not be negated" : ""));
-      return false;
-    }
-    if (!IsQuery && InAssertion) {
-      Diags.error(Call.Range, "'" + Keyword + "' can only appear in a DO");
-      return false;
-    }
-    std::vector<StringRef> Names;
-    for (const BlockSet &B : A.BlockSets) {
-      if (Set.K == CExpr::Kind::Name && B.Name == Set.Text)
-        return true;
-      Names.push_back(B.Name);
-    }
-    StringRef Nearest =
-        Set.K == CExpr::Kind::Name ? nearestWord(Set.Text, Names) : StringRef();
-    Diags.error(Set.Range,
-                "'" + Keyword +
-                    "' expects the name of a set declared with BLOCKS" +
-                    didYouMean(Nearest),
-                Nearest);
-    return false;
+    if (IsQuery && (!InAssertion || (Keyword != "LOST" && Negated)))
+      return Diags.error(
+          Call.Range,
+          "'" + Keyword + "' can only appear in an ASSERT" +
+              (Keyword != "LOST" ? " and must not be negated" : ""));
+    if (!IsQuery && InAssertion)
+      return Diags.error(Call.Range,
+                         "'" + Keyword + "' can only appear in a DO");
+    const bool IsName = Set.K == CExpr::Kind::Name;
+    if (IsName && findNamed(A.BlockSets, Set.Text))
+      return true;
+    return Diags.misspelled(
+        Set.Range,
+        "'" + Keyword + "' expects the name of a set declared with BLOCKS",
+        IsName ? nearestName(Set.Text, A.BlockSets) : "");
   }
 
   void checkShadow(const CExpr &Argument, StringRef Block) {
-    if (Argument.K != CExpr::Kind::Name) {
+    if (Argument.K != CExpr::Kind::Name)
       Diags.error(Argument.Range, "'" + Block + "' takes the name of a SHADOW");
-      return;
-    }
-    std::vector<StringRef> Names;
-    for (const Shadow &S : A.Shadows) {
-      if (S.Name == Argument.Text)
-        return;
-      Names.push_back(S.Name);
-    }
-    StringRef Nearest = nearestWord(Argument.Text, Names);
-    Diags.error(Argument.Range,
-                "unknown shadow '" + Twine(Argument.Text) + "'" +
-                    didYouMean(Nearest),
-                Nearest);
+    else if (!findNamed(A.Shadows, Argument.Text))
+      Diags.misspelled(Argument.Range, "unknown shadow '" + Argument.Text + "'",
+                       nearestName(Argument.Text, A.Shadows));
   }
 
   static bool hasEffect(const CExpr &E) {
-    switch (E.K) {
-    case CExpr::Kind::Call:
-    case CExpr::Kind::Postfix:
+    if (E.K == CExpr::Kind::Call || writesOperand(E))
       return true;
-    case CExpr::Kind::Prefix:
-      return E.Text == "++" || E.Text == "--";
+    switch (E.K) {
     case CExpr::Kind::Binary:
-      if (isAssignmentOperator(E.Text))
-        return true;
       return (E.Text == "," || E.Text == "&&" || E.Text == "||") &&
              hasEffect(*E.Operands[1]);
     case CExpr::Kind::Conditional:
@@ -462,7 +374,7 @@ private:
 /// Returns the captures that T binds, without reporting errors.
 SmallBitVector quietlyBoundBy(const Trigger &T, DiagnosticSink &Diags) {
   DiagnosticSink::Mark M = Diags.mark();
-  SmallBitVector Bound = Captures(Diags).boundBy(T);
+  SmallBitVector Bound = boundBy(T, Diags);
   Diags.rollback(M);
   return Bound;
 }
@@ -470,7 +382,7 @@ SmallBitVector quietlyBoundBy(const Trigger &T, DiagnosticSink &Diags) {
 /// Checks the tests of automaton variables in the trigger \p T. A test may use
 /// the captures of any pattern that it is combined with by `&&`. \p Outer holds
 /// the captures bound by the conjunctions that enclose \p T.
-void checkTests(const Trigger &T, SmallBitVector Outer, const Automaton &A,
+void checkTests(const Trigger &T, SmallBitVector Outer,
                 OperationChecker &Operations, DiagnosticSink &Diags) {
   if (T.K == Trigger::Kind::Test) {
     SmallBitVector Whole = Operations.setBound(Outer);
@@ -482,7 +394,7 @@ void checkTests(const Trigger &T, SmallBitVector Outer, const Automaton &A,
     for (const auto &Operand : T.Operands)
       Outer |= quietlyBoundBy(*Operand, Diags);
   for (const auto &Operand : T.Operands)
-    checkTests(*Operand, Outer, A, Operations, Diags);
+    checkTests(*Operand, Outer, Operations, Diags);
 }
 
 } // namespace
@@ -514,11 +426,10 @@ void checkTransitions(Automaton &A, const PendingNames &Pending,
                               Diags);
   for (const auto &Value : Pending.Initializers)
     Operations.check(*Value);
-  Captures Captures(Diags);
   for (State &S : A.States) {
     for (Transition &T : S.Transitions) {
-      Operations.setTrigger(T.When.get(), Captures.boundBy(*T.When));
-      checkTests(*T.When, SmallBitVector(CaptureCount), A, Operations, Diags);
+      Operations.setTrigger(T.When.get(), boundBy(*T.When, Diags));
+      checkTests(*T.When, SmallBitVector(CaptureCount), Operations, Diags);
       if (T.Where)
         Operations.check(*T.Where);
       for (Action &Act : T.Actions) {

@@ -7,19 +7,25 @@ using namespace llvm;
 
 namespace transver {
 
-void DiagnosticSink::error(TextRange Range, const Twine &Message,
-                           StringRef FixIt) {
+ParseFailure DiagnosticSink::error(TextRange Range, const Twine &Message,
+                                   StringRef FixIt) {
   bool SamePlace =
       Range.Buffer == LastError.Buffer && Range.Begin == LastError.Begin;
   LastDropped = full() || SamePlace;
   if (LastDropped)
-    return;
+    return {};
   LastError = Range;
   ++Errors;
   LastDropped = full();
   Out.push_back({AutomatonDiagnostic::Level::Error, Range,
                  full() ? "too many errors, stopping now" : Message.str(),
                  full() ? "" : FixIt.str()});
+  return {};
+}
+
+ParseFailure DiagnosticSink::misspelled(TextRange Range, const Twine &Message,
+                                        StringRef Nearest) {
+  return error(Range, Message + didYouMean(Nearest), Nearest);
 }
 
 void DiagnosticSink::warning(TextRange Range, const Twine &Message) {

@@ -16,14 +16,23 @@
 
 namespace transver {
 
+/// The result of a parser function that has reported an error: false or null.
+struct ParseFailure {
+  operator bool() const { return false; }
+  template <typename T> operator std::unique_ptr<T>() const { return nullptr; }
+};
+
 class DiagnosticSink {
 public:
   static constexpr unsigned MaxErrors = 20;
 
   explicit DiagnosticSink(std::vector<AutomatonDiagnostic> &Out) : Out(Out) {}
 
-  void error(TextRange Range, const llvm::Twine &Message,
-             llvm::StringRef FixIt = "");
+  ParseFailure error(TextRange Range, const llvm::Twine &Message,
+                     llvm::StringRef FixIt = "");
+  /// Reports an error that suggests \p Nearest, unless that is empty.
+  ParseFailure misspelled(TextRange Range, const llvm::Twine &Message,
+                          llvm::StringRef Nearest);
   void warning(TextRange Range, const llvm::Twine &Message);
   /// Attaches a note to the latest error or warning, unless that was dropped.
   void note(TextRange Range, const llvm::Twine &Message);

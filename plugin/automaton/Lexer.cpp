@@ -26,10 +26,6 @@ bool isWordStart(char C) {
   return isAlpha(C) || C == '_' || static_cast<unsigned char>(C) >= 0x80;
 }
 bool isWordPart(char C) { return isWordStart(C) || isDigit(C); }
-bool isBlank(char C) {
-  return C == ' ' || C == '\t' || C == '\n' || C == '\r' || C == '\f' ||
-         C == '\v';
-}
 
 /// The punctuators of C, longest first, so that the first one that matches is
 /// the longest match.
@@ -41,20 +37,9 @@ constexpr const char *Punctuators[] = {
 
 /// Returns the offset of the first invalid UTF-8 byte, or npos.
 size_t findBadByte(StringRef Text) {
-  size_t Pos = 0;
-  while (Pos < Text.size()) {
-    if (static_cast<unsigned char>(Text[Pos]) < 0x80) {
-      ++Pos;
-      continue;
-    }
-    const auto *Begin = reinterpret_cast<const UTF8 *>(Text.data()) + Pos;
-    const auto *End = reinterpret_cast<const UTF8 *>(Text.data()) + Text.size();
-    unsigned Length = getNumBytesForUTF8(*Begin);
-    if (Length > Text.size() - Pos || !isLegalUTF8Sequence(Begin, End))
-      return Pos;
-    Pos += Length;
-  }
-  return StringRef::npos;
+  const UTF8 *At = Text.bytes_begin();
+  return isLegalUTF8String(&At, Text.bytes_end()) ? StringRef::npos
+                                                  : At - Text.bytes_begin();
 }
 
 /// Returns true if Rest starts with something that may follow a trigger.
@@ -165,7 +150,7 @@ StringRef Lexer::lookahead() const {
   return buffer().slice(Frames.back().Pos, Frames.back().End);
 }
 
-bool Lexer::openBuffer(unsigned Buffer) {
+void Lexer::openBuffer(unsigned Buffer) {
   StringRef Text = Source->Buffers[Buffer]->getBuffer();
   unsigned Size = Text.size();
   Frames.push_back({Buffer, 0, Size});
@@ -175,23 +160,21 @@ bool Lexer::openBuffer(unsigned Buffer) {
                                           ? "the file is not UTF-8 text"
                                           : "the file contains a NUL byte");
     Frames.back().Pos = Size;
-    return false;
   }
-  return true;
 }
 
-void Lexer::include(unsigned Hash) {
+/// Opens the file that the directive at \p Hash names. Returns false if there is none.
+bool Lexer::include(unsigned Hash) {
   StringRef Text = buffer();
   size_t LineEnd = std::min<size_t>(Text.find('\n', Hash), Frames.back().End);
   StringRef Line = Text.slice(Hash + 1, LineEnd);
   Frames.back().Pos = LineEnd;
   StringRef Rest = Line.ltrim(" \t");
   StringRef Word = Rest.take_while(isWordPart);
-  if (Word != "include") {
-    Diags->error(range(Hash, LineEnd), "unknown directive '#" + Word +
-                                           "'; only '#include' is supported");
-    return;
-  }
+  if (Word != "include")
+    return Diags->error(range(Hash, LineEnd),
+                        "unknown directive '#" + Word +
+                            "'; only '#include' is supported");
   StringRef Name = Rest.drop_front(Word.size());
   Name = Name.substr(0, Name.find("//")).trim();
   TextRange Where =
@@ -199,49 +182,39 @@ void Lexer::include(unsigned Hash) {
             Name.empty() ? LineEnd : Name.data() + Name.size() - Text.data());
   if (Name.size() >= 2 && Name.front() == '"' && Name.back() == '"')
     Name = Name.drop_front().drop_back();
-  if (Name.empty()) {
-    Diags->error(Where, "expected a file name after '#include'");
-    return;
-  }
+  if (Name.empty())
+    return Diags->error(Where, "expected a file name after '#include'");
 
   SmallString<256> Path;
   if (sys::path::is_relative(Name))
     Path = sys::path::parent_path(
         Source->Buffers[Frames.back().Buffer]->getBufferIdentifier());
   sys::path::append(Path, Name);
-  for (const Frame &F : Frames) {
-    if (Source->Buffers[F.Buffer]->getBufferIdentifier() == Path) {
-      Diags->error(Where, "'" + Path + "' includes itself");
-      return;
-    }
-  }
-  if (Frames.size() > MaxIncludeDepth || Source->Buffers.size() > MaxBuffers) {
-    Diags->error(Where, "too many files are included");
-    return;
-  }
+  for (const Frame &F : Frames)
+    if (Source->Buffers[F.Buffer]->getBufferIdentifier() == Path)
+      return Diags->error(Where, "'" + Path + "' includes itself");
+  if (Frames.size() > MaxIncludeDepth || Source->Buffers.size() > MaxBuffers)
+    return Diags->error(Where, "too many files are included");
   // When a built-in property includes another one, load the embedded copy
   // instead of reading a file.
-  StringRef BuiltIn = Path;
-  if (BuiltIn.consume_front("<built-in>/") && BuiltIn.consume_back(".ia"))
-    if (auto Property = loadProperty(BuiltIn, {})) {
-      Source->Buffers.push_back(std::move(Property));
-      openBuffer(Source->Buffers.size() - 1);
-      return;
-    }
-  // Reading a pipe or a device could block forever.
-  if (sys::fs::exists(Path) && !sys::fs::is_regular_file(Path)) {
-    Diags->error(Where,
-                 "cannot include '" + Path + "': it is not a regular file");
-    return;
+  std::unique_ptr<MemoryBuffer> Included;
+  if (StringRef BuiltIn = Path;
+      BuiltIn.consume_front("<built-in>/") && BuiltIn.consume_back(".ia"))
+    Included = loadProperty(BuiltIn, {});
+  if (!Included) {
+    // Reading a pipe or a device could block forever.
+    if (sys::fs::exists(Path) && !sys::fs::is_regular_file(Path))
+      return Diags->error(Where, "cannot include '" + Path +
+                                     "': it is not a regular file");
+    ErrorOr<std::unique_ptr<MemoryBuffer>> File = readTextFile(Path);
+    if (!File)
+      return Diags->error(Where, "cannot include '" + Path +
+                                     "': " + File.getError().message());
+    Included = std::move(*File);
   }
-  ErrorOr<std::unique_ptr<MemoryBuffer>> File = readTextFile(Path);
-  if (!File) {
-    Diags->error(Where,
-                 "cannot include '" + Path + "': " + File.getError().message());
-    return;
-  }
-  Source->Buffers.push_back(std::move(*File));
+  Source->Buffers.push_back(std::move(Included));
   openBuffer(Source->Buffers.size() - 1);
+  return true;
 }
 
 /// Skips to the start of the next token. Returns false at the end of the input.
@@ -258,7 +231,7 @@ bool Lexer::skipTrivia() {
     }
     char C = Text[F.Pos];
     StringRef Rest = Text.slice(F.Pos, F.End);
-    if (isBlank(C)) {
+    if (isSpace(C)) {
       ++F.Pos;
     } else if (hasPrefix(Rest, "//")) {
       F.Pos = std::min<size_t>(Text.find('\n', F.Pos), F.End);
@@ -490,57 +463,30 @@ StringRef withoutQuotes(StringRef Literal) {
   return Literal.substr(Literal.find('"') + 1).drop_back();
 }
 
+/// The letters that follow a backslash, and the characters that they stand for.
+constexpr StringRef EscapeLetters = "nrt\"\\", EscapedCharacters = "\n\r\t\"\\";
+
 std::string unescape(StringRef Quoted) {
   std::string Result;
   for (size_t I = 0; I != Quoted.size(); ++I) {
-    char C = Quoted[I];
-    if (C != '\\' || I + 1 == Quoted.size()) {
-      Result += C;
-      continue;
-    }
-    switch (Quoted[++I]) {
-    case 'n':
-      Result += '\n';
-      break;
-    case 'r':
-      Result += '\r';
-      break;
-    case 't':
-      Result += '\t';
-      break;
-    case '"':
-    case '\\':
-      Result += Quoted[I];
-      break;
-    default: // not an escape: CPAchecker's scanner keeps the backslash
-      Result += '\\';
-      Result += Quoted[I];
-    }
+    // CPAchecker's scanner keeps a backslash before any other character.
+    const size_t Escape = Quoted[I] == '\\' && I + 1 != Quoted.size()
+                              ? EscapeLetters.find(Quoted[I + 1])
+                              : StringRef::npos;
+    Result += Escape == StringRef::npos ? Quoted[I] : EscapedCharacters[Escape];
+    I += Escape != StringRef::npos;
   }
   return Result;
 }
 
 std::string quoted(StringRef Text) {
   std::string Result = "\"";
-  for (char C : Text) {
-    switch (C) {
-    case '\n':
-      Result += "\\n";
-      break;
-    case '\r':
-      Result += "\\r";
-      break;
-    case '\t':
-      Result += "\\t";
-      break;
-    case '"':
-    case '\\':
-      Result += '\\';
-      LLVM_FALLTHROUGH;
-    default:
+  for (char C : Text)
+    if (const size_t Escape = EscapedCharacters.find(C);
+        Escape != StringRef::npos)
+      Result += {'\\', EscapeLetters[Escape]};
+    else
       Result += C;
-    }
-  }
   return Result + "\"";
 }
 

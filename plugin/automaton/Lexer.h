@@ -66,6 +66,9 @@ public:
 
   const Token &token() const { return Tok; }
   void advance();
+  /// Consumes the current token if it is the punctuator \p P or the word \p W.
+  bool skipPunct(llvm::StringRef P) { return skipIf(Tok.isPunct(P)); }
+  bool skipWord(llvm::StringRef W) { return skipIf(Tok.isWord(W)); }
   /// Returns the empty range just after the previous token, which is where a
   /// missing token is reported.
   TextRange endOfPrevious() const {
@@ -93,9 +96,14 @@ private:
     unsigned Pos, End;
   };
 
+  bool skipIf(bool Matches) {
+    if (Matches)
+      advance();
+    return Matches;
+  }
   bool skipTrivia();
-  void include(unsigned Hash);
-  bool openBuffer(unsigned Buffer);
+  bool include(unsigned Hash);
+  void openBuffer(unsigned Buffer);
   void lexWord(bool InAutomaton);
   void lexNumber();
   void lexQuoted(unsigned Begin);

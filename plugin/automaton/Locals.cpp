@@ -19,11 +19,10 @@ static bool canHaveOwn(StringRef Storage, Automaton::Each ForEach) {
 
 /// Splits the declaration \p Tokens into the variable's name and the text
 /// before and after it, and stores them in \p Variable. The name is the first
-/// word that is not a type keyword, a tag or a typedef name. On failure,
-/// returns false and sets \p NameIndex to a nonzero value if an error has been
-/// reported.
+/// word that is not a type keyword, a tag or a typedef name. \p Whole is the
+/// range of the LOCAL.
 static bool splitDeclaration(AutomatonReader &In, ArrayRef<Token> Tokens,
-                             Local &Variable, size_t &NameIndex) {
+                             TextRange Whole, Local &Variable) {
   bool TypeSeen = false;
   size_t I = 0;
   auto SkipParentheses = [&] {
@@ -44,7 +43,7 @@ static bool splitDeclaration(AutomatonReader &In, ArrayRef<Token> Tokens,
     if (T.isPunct("*") || (T.isPunct("(") && TypeSeen))
       continue;
     if (!T.is(Token::Kind::Word))
-      return false;
+      break;
     if (I == 0 && In.Current && canHaveOwn(T.Text, In.Current->ForEach)) {
       Variable.Storage = T.Text.str();
       continue;
@@ -53,24 +52,18 @@ static bool splitDeclaration(AutomatonReader &In, ArrayRef<Token> Tokens,
                        .Cases("static", "extern", "register", "auto", "typedef",
                               "inline", true)
                        .Default(isPerThread(T.Text));
-    if (Storage) {
-      In.Diags.error(T.Range,
-                     "an automaton variable cannot be '" + T.Text + "'");
-      NameIndex = 1;
-      return false;
-    }
+    if (Storage)
+      return In.Diags.error(T.Range,
+                            "an automaton variable cannot be '" + T.Text + "'");
     if (T.Text == "struct" || T.Text == "union" || T.Text == "enum") {
       TypeSeen = true;
       ++I; // Skip the tag name.
       if (I < Tokens.size() &&
           (Tokens[I].isPunct("{") ||
-           (I + 1 < Tokens.size() && Tokens[I + 1].isPunct("{")))) {
-        In.Diags.error(
+           (I + 1 < Tokens.size() && Tokens[I + 1].isPunct("{"))))
+        return In.Diags.error(
             Tokens[I].Range,
             "a LOCAL cannot define a type; use a type of the program");
-        NameIndex = 1;
-        return false;
-      }
     } else if (isTypeKeyword(T.Text)) {
       TypeSeen |= !isTypeQualifier(T.Text);
       bool Argument = T.Text == "_Atomic" || hasPrefix(T.Text, "typeof") ||
@@ -87,9 +80,10 @@ static bool splitDeclaration(AutomatonReader &In, ArrayRef<Token> Tokens,
       break;
     }
   }
-  if (I >= Tokens.size())
-    return false;
-  NameIndex = I;
+  if (I >= Tokens.size() || !Tokens[I].is(Token::Kind::Word))
+    return In.Diags.error(
+        Whole,
+        "expected the declaration of a variable, as in 'LOCAL int n = 0;'");
   const Token &Name = Tokens[I];
   Variable.Range = Name.Range;
   Variable.Name = Name.Text.str();
@@ -99,17 +93,13 @@ static bool splitDeclaration(AutomatonReader &In, ArrayRef<Token> Tokens,
     Variable.Prefix += ' ';
   ArrayRef<Token> Rest = Tokens.drop_front(I + 1);
   Variable.Suffix = joinTokens(Rest);
-  bool Declarator =
-      Rest.empty() || Rest.front().isPunct("[") || Rest.front().isPunct(")");
-  if (Declarator)
+  if (Rest.empty() || Rest.front().isPunct("[") || Rest.front().isPunct(")"))
     return true;
-  In.Diags.error(Rest.front().Range,
-                 Rest.front().isPunct("(")
-                     ? "an automaton variable cannot be a function"
-                     : "unexpected '" + Rest.front().Text.str() +
-                           "' after the name of the variable");
-  NameIndex = 1;
-  return false;
+  return In.Diags.error(Rest.front().Range,
+                        Rest.front().isPunct("(")
+                            ? "an automaton variable cannot be a function"
+                            : "unexpected '" + Rest.front().Text.str() +
+                                  "' after the name of the variable");
 }
 
 bool parseLocal(AutomatonReader &In) {
@@ -142,10 +132,8 @@ bool parseLocal(AutomatonReader &In) {
       --Open;
     else if (In.isPunct("=") && Open == 0 && Equals == 0)
       Equals = Tokens.size();
-    else if (In.isPunct(",") && Open == 0 && Equals == 0 && !Tokens.empty()) {
-      In.Diags.error(In.token().Range, "a LOCAL can declare only one variable");
-      return false;
-    }
+    else if (In.isPunct(",") && Open == 0 && Equals == 0 && !Tokens.empty())
+      return In.error("a LOCAL can declare only one variable");
     Tokens.push_back(In.token());
     In.advance();
   }
@@ -155,21 +143,13 @@ bool parseLocal(AutomatonReader &In) {
   ArrayRef<Token> All(Tokens);
   ArrayRef<Token> Declaration = Equals ? All.take_front(Equals) : All;
   Local Variable;
-  size_t NameIndex = 0;
-  if (!splitDeclaration(In, Declaration, Variable, NameIndex)) {
-    if (!Declaration.empty() && NameIndex == 0)
-      In.Diags.error(
-          In.since(Begin),
-          "expected the declaration of a variable, as in 'LOCAL int n = 0;'");
-    else if (Declaration.empty())
-      In.Diags.error(Begin, "expected a declaration after LOCAL");
+  if (Declaration.empty())
+    return In.Diags.error(Begin, "expected a declaration after LOCAL");
+  if (!splitDeclaration(In, Declaration, In.since(Begin), Variable))
     return false;
-  }
   if (Equals) {
-    if (Equals + 1 == Tokens.size()) {
-      In.Diags.error(Tokens[Equals].Range, "expected a value after '='");
-      return false;
-    }
+    if (Equals + 1 == Tokens.size())
+      return In.Diags.error(Tokens[Equals].Range, "expected a value after '='");
     ArrayRef<Token> Init = All.drop_front(Equals + 1);
     Variable.Init = joinTokens(Init);
     if (!Init.front().isPunct("{") &&
@@ -181,11 +161,10 @@ bool parseLocal(AutomatonReader &In) {
       std::unique_ptr<CExpr> Value = P.parseAssignment();
       if (!Value)
         return false;
-      if (!Part.token().is(Token::Kind::Eof)) {
-        In.Diags.error(Part.token().Range, "unexpected '" + Part.token().Text +
-                                               "' after the value");
-        return false;
-      }
+      if (!Part.token().is(Token::Kind::Eof))
+        return In.Diags.error(Part.token().Range, "unexpected '" +
+                                                      Part.token().Text +
+                                                      "' after the value");
       // Normalize constants, since CPAchecker's TRUE and FALSE are not C.
       if (Value->K == CExpr::Kind::Number)
         Variable.Init = Value->Text;

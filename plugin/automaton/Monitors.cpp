@@ -57,11 +57,6 @@ public:
   bool EndsPaths = false;
 
 private:
-  static bool assigns(const CExpr &E) {
-    return E.Text == "++" || E.Text == "--" ||
-           (E.K == CExpr::Kind::Binary && isAssignmentOperator(E.Text));
-  }
-
   bool depends(const CExpr &E) const {
     return anyNode(E, [&](const CExpr &N) { return Dependent.count(N.Text); });
   }
@@ -69,7 +64,7 @@ private:
   void noteComparison(const CExpr &Variable, const CExpr *Other) {
     // The monitor evaluates the other operand twice.
     const auto Interferes = [&](const CExpr &N) {
-      return assigns(N) || N.Text == "NONDET" || N.Text == Variable.Text;
+      return writesOperand(N) || N.Text == "NONDET" || N.Text == Variable.Text;
     };
     if (Variable.K == CExpr::Kind::Name &&
         !(Other && anyNode(*Other, Interferes)))
@@ -79,7 +74,7 @@ private:
   void visit(const CExpr &E, bool Depends) {
     if (E.K == CExpr::Kind::Name)
       Mentioned.insert(E.Text);
-    if (assigns(E)) {
+    if (writesOperand(E)) {
       const CExpr *Target = &E;
       while (!Target->Operands.empty())
         Target = Target->Operands[0].get();
@@ -146,9 +141,9 @@ const char *checkConfigurationSupport(const Automaton &A) {
     return "has several instances (FOR EACH)";
   if (!A.BlockSets.empty() || !A.ElementSets.empty())
     return "has a set variable";
-  if (any_of(A.States, [](const State &S) { return S.IsPending; }) ||
-      any_of(A.Locals,
-             [](const Local &L) { return isLivenessCounter(L.Name); }))
+  if (hasPendingStates(A) || any_of(A.Locals, [](const Local &L) {
+        return isLivenessCounter(L.Name);
+      }))
     return "has a PENDING state";
   return A.Locals.size() > MaxVariables ? "has more than 63 variables" : "";
 }

@@ -3,10 +3,10 @@
 
 #include "automaton/AutomatonParser.h"
 #include "automaton/Headers.h"
+#include "automaton/Keywords.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/ADT/StringSwitch.h"
-#include <tuple>
+#include <map>
 
 using namespace llvm;
 
@@ -14,8 +14,6 @@ namespace transver {
 
 namespace {
 
-const StringRef FileWords[] = {"OBSERVER", "CONTROL", "INSTRUMENTATION",
-                               "CONDITION", "AUTOMATON"};
 const StringRef ItemWords[] = {
     "PROPERTY", "DEFAULT",   "DOUBT",    "NATIVE", "BLOCKS",  "SOURCE",
     "SAYS",     "LOCAL",     "EXECUTED", "SHADOW", "INITIAL", "STATE",
@@ -25,41 +23,24 @@ const StringRef TransitionWords[] = {
     "FAILS",  "STATE",   "TARGET", "ACCEPTING",    "PROPERTY", "DEFAULT",
     "DOUBT",  "SAYS",    "BLOCKS", "LOCAL",        "SHADOW",   "INITIAL",
     "NATIVE", "PENDING", "FAIR",   "END"};
-const StringRef EachWords[] = {"LOOP", "FUNCTION", "ALLOCATION"};
-const StringRef AtWords[] = {"TRUE", "FALSE",          "LOOP_HEAD",
-                             "INIT", "FUNCTION_ENTRY", "FUNCTION_EXIT",
-                             "EXIT"};
 
 bool isItemWord(StringRef Word) { return is_contained(ItemWords, Word); }
 
 /// Sorts diagnostics by location, since semantic checks run after parsing.
-/// Notes stay with their diagnostic.
-void sortByPlace(std::vector<AutomatonDiagnostic> &Diagnostics) {
-  using Group = std::vector<AutomatonDiagnostic>;
-  std::vector<Group> Groups;
-  for (AutomatonDiagnostic &D : Diagnostics) {
-    if (D.L != AutomatonDiagnostic::Level::Note || Groups.empty())
-      Groups.emplace_back();
-    Groups.back().push_back(std::move(D));
-  }
-  // "Too many errors" stays last.
-  size_t Errors = llvm::count_if(Groups, [](const Group &G) {
-    return G.front().L == AutomatonDiagnostic::Level::Error;
-  });
-  auto End =
-      Errors > DiagnosticSink::MaxErrors ? Groups.end() - 1 : Groups.end();
+/// Notes stay with their diagnostic. If \p IsFull, "too many errors" stays last.
+void sortByPlace(std::vector<AutomatonDiagnostic> &Diagnostics, bool IsFull) {
   // Not std::stable_sort: libstdc++'s version of it makes Clang warn.
-  std::vector<std::tuple<unsigned, unsigned, size_t>> Order;
-  for (auto I = Groups.begin(); I != End; ++I)
-    Order.emplace_back(I->front().Range.Buffer, I->front().Range.Begin,
-                       I - Groups.begin());
-  llvm::sort(Order);
-  if (End != Groups.end())
-    Order.emplace_back(~0u, ~0u, Groups.size() - 1);
+  std::multimap<std::pair<unsigned, unsigned>, AutomatonDiagnostic> Sorted;
+  std::pair<unsigned, unsigned> Place;
+  for (AutomatonDiagnostic &D : Diagnostics) {
+    if (IsFull && &D == &Diagnostics.back())
+      Place = {~0u, ~0u};
+    else if (D.L != AutomatonDiagnostic::Level::Note)
+      Place = {D.Range.Buffer, D.Range.Begin};
+    Sorted.emplace(Place, std::move(D));
+  }
   Diagnostics.clear();
-  for (const auto &Key : Order)
-    for (AutomatonDiagnostic &D : Groups[std::get<2>(Key)])
-      Diagnostics.push_back(std::move(D));
+  append_range(Diagnostics, make_second_range(Sorted));
 }
 
 /// Returns true if T can start a transition.
@@ -73,65 +54,60 @@ bool startsTransition(const Token &T) {
 } // namespace
 
 bool ParsedAutomata::hasErrors() const {
-  for (const AutomatonDiagnostic &D : Diagnostics)
-    if (D.L == AutomatonDiagnostic::Level::Error)
-      return true;
-  return false;
+  return any_of(Diagnostics, [](const AutomatonDiagnostic &D) {
+    return D.L == AutomatonDiagnostic::Level::Error;
+  });
 }
 
 //===----------------------------------------------------------------------===//
 // The reader
 //===----------------------------------------------------------------------===//
 
-bool AutomatonReader::expected(const Twine &Description) {
-  const Token &T = token();
-  if (T.is(Token::Kind::Bad))
-    return false;
-  if (T.is(Token::Kind::Eof))
-    Diags.error(L.endOfPrevious(),
-                "expected " + Description + " before the end of the file");
-  else
-    Diags.error(T.Range,
-                "expected " + Description + " before '" + T.Text + "'");
-  return false;
+ParseFailure AutomatonReader::expected(const Twine &Description,
+                                       ArrayRef<StringRef> Keywords) {
+  if (is(Token::Kind::Bad))
+    return {};
+  if (is(Token::Kind::Eof))
+    return Diags.error(L.endOfPrevious(), "expected " + Description +
+                                              " before the end of the file");
+  if (is(Token::Kind::Word) && !nearestWord(token().Text, Keywords).empty())
+    return unknownWord("keyword", Keywords);
+  return error("expected " + Description + " before '" + token().Text + "'");
 }
 
-bool AutomatonReader::skipPunct(StringRef P) {
-  if (!isPunct(P))
-    return false;
+std::string AutomatonReader::takeText() {
+  const Token T = token();
   advance();
-  return true;
+  return T.is(Token::Kind::String) ? unescape(withoutQuotes(T.Text))
+                                   : T.Text.str();
 }
 
 bool AutomatonReader::expectPunct(StringRef P) {
   if (skipPunct(P))
     return true;
   // Report a missing `;` at the end of the previous token, not at the next one.
-  if (P == ";" && !is(Token::Kind::Bad)) {
-    Diags.error(L.endOfPrevious(), "expected ';'", ";");
-    return false;
-  }
+  if (P == ";" && !is(Token::Kind::Bad))
+    return Diags.error(L.endOfPrevious(), "expected ';'", ";");
   return expected("'" + P + "'");
 }
 
 bool AutomatonReader::expectWord(StringRef W) {
-  if (isWord(W)) {
-    advance();
-    return true;
-  }
-  if (is(Token::Kind::Word) && !nearestWord(token().Text, W).empty())
-    return unknownWord("keyword", W);
-  return expected("'" + W + "'");
+  return skipWord(W) || expected("'" + W + "'", W);
 }
 
-bool AutomatonReader::unknownWord(StringRef Description,
-                                  ArrayRef<StringRef> Candidates) {
-  StringRef Nearest = nearestWord(token().Text, Candidates);
-  Diags.error(token().Range,
-              "unknown " + Description + " '" + token().Text + "'" +
-                  didYouMean(Nearest),
-              Nearest);
-  return false;
+ParseFailure AutomatonReader::unknownWord(StringRef Description,
+                                          ArrayRef<StringRef> Candidates) {
+  return Diags.misspelled(token().Range,
+                          "unknown " + Description + " '" + token().Text + "'",
+                          nearestWord(token().Text, Candidates));
+}
+
+std::optional<unsigned>
+AutomatonReader::indexIn(ArrayRef<StringRef> Words) const {
+  const StringRef *Found = find(Words, token().Text);
+  if (Found == Words.end())
+    return std::nullopt;
+  return Found - Words.begin();
 }
 
 bool AutomatonReader::atItemStart() const {
@@ -167,11 +143,7 @@ TextRange AutomatonReader::since(TextRange Begin) const {
 }
 
 bool AutomatonReader::scanBraces(TextRange &Body) {
-  TextRange Open = token().Range;
-  if (L.scanBraces(Body))
-    return true;
-  Diags.error(Open, "expected '}' to match this '{'");
-  return false;
+  return L.scanBraces(Body) || error("expected '}' to match this '{'");
 }
 
 //===----------------------------------------------------------------------===//
@@ -189,21 +161,15 @@ static bool parseText(AutomatonReader &In) {
     return In.expected(Word == "DOUBT"  ? "the caveat as a string"
                        : Word == "SAYS" ? "the message as a string"
                                         : "the property as a string");
-  if (!Text.empty()) {
-    In.Diags.error(In.token().Range, "an automaton can have only one " + Word);
-    return false;
-  }
+  if (!Text.empty())
+    return In.error("an automaton can have only one " + Word);
   if (Word == "SAYS")
     In.Current->DefaultMessageRange = In.token().Range;
-  Text = unescape(withoutQuotes(In.token().Text));
-  In.advance();
-  if (Word == "DOUBT" && In.isWord("ENDLESS")) {
+  Text = In.takeText();
+  if (Word == "DOUBT" && In.skipWord("ENDLESS"))
     In.Current->IfEndless = true;
-    In.advance();
-  } else if (Word == "DOUBT" && In.isWord("LITERALS")) {
+  else if (Word == "DOUBT" && In.skipWord("LITERALS"))
     In.Current->IfLiterals = true;
-    In.advance();
-  }
   In.skipPunct(";");
   return true;
 }
@@ -219,20 +185,15 @@ static bool parseDefault(AutomatonReader &In) {
   In.advance();
   if (!In.is(Token::Kind::String) || withoutQuotes(In.token().Text).empty())
     return In.expected("the name of the violation as a string");
-  if (In.Current->Rank) {
-    In.Diags.error(Begin, "an automaton can have only one DEFAULT");
-    return false;
-  }
+  if (In.Current->Rank)
+    return In.Diags.error(Begin, "an automaton can have only one DEFAULT");
   In.Current->Rank = Rank;
-  In.Current->Finds = unescape(withoutQuotes(In.token().Text));
-  In.advance();
-  In.Current->IsOnlyForPrograms = In.isWord("PROGRAM");
-  In.Current->IsOnlyForThreads = In.isWord("THREADS");
-  if (In.Current->IsOnlyForPrograms || In.Current->IsOnlyForThreads)
-    In.advance();
-  In.Current->Recovers = In.isWord("RECOVERS");
-  if (In.Current->Recovers)
-    In.advance();
+  In.Current->Finds = In.takeText();
+  if (In.skipWord("PROGRAM"))
+    In.Current->IsOnlyForPrograms = true;
+  else
+    In.Current->IsOnlyForThreads = In.skipWord("THREADS");
+  In.Current->Recovers = In.skipWord("RECOVERS");
   In.skipPunct(";");
   return true;
 }
@@ -243,8 +204,7 @@ static bool parseNative(AutomatonReader &In) {
   if (!In.is(Token::Kind::String) ||
       withoutQuotes(In.token().Text).trim().empty())
     return In.expected("an engine and its options as a string");
-  In.Current->Native.push_back(unescape(withoutQuotes(In.token().Text)));
-  In.advance();
+  In.Current->Native.push_back(In.takeText());
   In.skipPunct(";");
   return true;
 }
@@ -262,8 +222,7 @@ static bool parseProgram(AutomatonReader &In) {
     In.Diags.error(Begin, "only a CONDITION automaton can have a SOURCE");
   else if (!Hex.consume_front("sha256:") || Hex.size() != Digits ||
            !llvm::all_of(Hex, llvm::isHexDigit))
-    In.Diags.error(In.token().Range,
-                   "expected 'sha256:' followed by 64 hexadecimal digits");
+    In.error("expected 'sha256:' followed by 64 hexadecimal digits");
   In.Current->Program = Hash.lower();
   In.Current->ProgramRange = In.token().Range;
   In.advance();
@@ -274,8 +233,7 @@ static bool parseProgram(AutomatonReader &In) {
 /// Parses `EXECUTED;`.
 static bool parseExecuted(AutomatonReader &In) {
   if (In.Current->K != Automaton::Kind::Condition)
-    In.Diags.error(In.token().Range,
-                   "only a CONDITION automaton can be marked EXECUTED");
+    In.error("only a CONDITION automaton can be marked EXECUTED");
   In.Current->IsExecuted = true;
   In.advance();
   return In.expectPunct(";");
@@ -310,9 +268,8 @@ static bool parseInitial(AutomatonReader &In) {
                   "the initial state is '" + Twine(In.Pending.Initial) + "'");
     return false;
   }
-  In.Pending.Initial = In.token().Text.str();
   In.Pending.InitialRange = In.token().Range;
-  In.advance();
+  In.Pending.Initial = In.takeText();
   return In.expectPunct(";");
 }
 
@@ -321,35 +278,32 @@ static bool parseInitial(AutomatonReader &In) {
 //===----------------------------------------------------------------------===//
 
 static bool parseAt(AutomatonReader &In, State &S) {
-  In.advance();
   if (!In.is(Token::Kind::Word))
     return In.expected("a location after AT");
-  const StringRef *Found = find(AtWords, In.token().Text);
-  if (Found == std::end(AtWords))
+  const std::optional<unsigned> Where = In.indexIn(AtWords);
+  if (!Where)
     return In.unknownWord("location", AtWords);
-  S.Where = static_cast<At>(Found - AtWords); // AtWords is in the order of At
+  S.Where = At(*Where);
   In.advance();
   return true;
 }
 
 static bool parseState(AutomatonReader &In) {
   State S;
-  if (In.isWord("TARGET")) {
+  if (In.skipWord("TARGET")) {
     S.IsTarget = true;
-    In.advance();
   } else if (In.isWord("ACCEPTING")) {
     S.IsAccepting = true;
     if (In.Current->K != Automaton::Kind::Condition)
-      In.Diags.error(In.token().Range,
-                     "only a CONDITION automaton can have accepting states");
+      In.error("only a CONDITION automaton can have accepting states");
     In.advance();
   } else if (In.isWord("PENDING") || In.isWord("FAIR")) {
     S.IsPending = true;
     S.IsFair = In.isWord("FAIR");
     if (In.Current->K == Automaton::Kind::Condition ||
         In.Current->ForEach != Automaton::Each::Program)
-      In.Diags.error(In.token().Range, "only an automaton that observes the "
-                                       "whole program can have pending states");
+      In.error("only an automaton that observes the "
+               "whole program can have pending states");
     In.advance();
   }
   // If the header has an error, suppress follow-up errors about this state's
@@ -358,29 +312,20 @@ static bool parseState(AutomatonReader &In) {
   In.Pending.HasUnparsedState = In.InUnparsedState = true;
   if (!In.expectWord("STATE"))
     return false;
-  if (In.isWord("USEFIRST") || In.isWord("USEALL")) {
-    S.UseFirst = In.isWord("USEFIRST");
-    In.advance();
-  }
+  if (!In.skipWord("USEALL"))
+    S.UseFirst = In.skipWord("USEFIRST");
   if (!In.is(Token::Kind::Word))
     return In.expected("the state's name");
-  S.Name = In.token().Text.str();
   S.Range = In.token().Range;
-  In.advance();
+  S.Name = In.takeText();
   if (In.is(Token::Kind::Word) && !In.isWord("AT")) {
     // In `STATE USEFRST Head :`, the apparent name is a misspelled keyword.
     StringRef Nearest = nearestWord(S.Name, {"USEFIRST", "USEALL"});
-    if (!Nearest.empty()) {
-      In.Diags.error(S.Range,
-                     "unknown keyword '" + Twine(S.Name) + "'" +
-                         didYouMean(Nearest),
-                     Nearest);
-      return false;
-    }
+    if (!Nearest.empty())
+      return In.Diags.misspelled(S.Range, "unknown keyword '" + S.Name + "'",
+                                 Nearest);
   }
-  if (In.isWord("AT") && !parseAt(In, S))
-    return false;
-  if (!In.expectPunct(":"))
+  if ((In.skipWord("AT") && !parseAt(In, S)) || !In.expectPunct(":"))
     return false;
   In.Pending.HasUnparsedState = SavedRecovering;
   In.InUnparsedState = false;
@@ -388,9 +333,7 @@ static bool parseState(AutomatonReader &In) {
   In.Current->States.push_back(std::move(S));
   while (startsTransition(In.token()) && !In.Diags.full()) {
     if (In.isWord("INVARIANT")) {
-      In.Diags.error(
-          In.token().Range,
-          "a state invariant cannot be woven; write it as an ASSERT");
+      In.error("a state invariant cannot be woven; write it as an ASSERT");
       In.skipToNextItem();
       continue;
     }
@@ -399,21 +342,14 @@ static bool parseState(AutomatonReader &In) {
                  In.isWord("true") || In.isWord("false");
     Known |= startsTest(In) || In.isWord("CHECK");
     if (!Known && !refuseQuery(In)) {
-      StringRef Nearest = nearestWord(In.token().Text, TransitionWords);
-      if (isItemWord(Nearest))
+      if (isItemWord(nearestWord(In.token().Text, TransitionWords)))
         In.Pending.HasUnparsedState = true;
-      if (Nearest.empty())
-        In.expected("a transition");
-      else
-        In.unknownWord("keyword", TransitionWords);
-      Known = false;
+      In.expected("a transition", TransitionWords);
     }
     if (!Known || !parseTransition(In, In.Current->States.back()))
       In.skipToNextItem();
   }
-  if (!In.atItemStart())
-    return In.expected("a transition");
-  return true;
+  return In.atItemStart() || In.expected("a transition");
 }
 
 //===----------------------------------------------------------------------===//
@@ -427,13 +363,10 @@ static bool parseForEach(AutomatonReader &In, Automaton &A) {
     return false;
   if (!In.is(Token::Kind::Word))
     return In.expected("'LOOP', 'FUNCTION' or 'ALLOCATION'");
-  A.ForEach = StringSwitch<Automaton::Each>(In.token().Text)
-                  .Case("LOOP", Automaton::Each::Loop)
-                  .Case("FUNCTION", Automaton::Each::Function)
-                  .Case("ALLOCATION", Automaton::Each::Allocation)
-                  .Default(Automaton::Each::Program);
-  if (A.ForEach == Automaton::Each::Program)
+  const std::optional<unsigned> Scope = In.indexIn(EachWords);
+  if (!Scope)
     return In.unknownWord("scope", EachWords);
+  A.ForEach = Automaton::Each(*Scope + 1);
   In.advance();
   if (A.K != Automaton::Kind::Instrumentation)
     In.Diags.error(In.since(Begin),
@@ -445,20 +378,15 @@ static bool parseHeader(AutomatonReader &In, Automaton &A) {
   // CPAchecker allows `AUTOMATON` without a kind, which means CONTROL.
   A.K = Automaton::Kind::Control;
   if (!In.isWord("AUTOMATON")) {
-    A.K = StringSwitch<Automaton::Kind>(In.token().Text)
-              .Case("OBSERVER", Automaton::Kind::Observer)
-              .Case("CONTROL", Automaton::Kind::Control)
-              .Case("CONDITION", Automaton::Kind::Condition)
-              .Default(Automaton::Kind::Instrumentation);
+    A.K = Automaton::Kind(*In.indexIn(FileWords));
     In.advance();
   }
   if (!In.expectWord("AUTOMATON"))
     return false;
   if (!In.is(Token::Kind::Word))
     return In.expected("the automaton's name");
-  A.Name = In.token().Text.str();
   A.NameRange = In.token().Range;
-  In.advance();
+  A.Name = In.takeText();
   return !In.isWord("FOR") || parseForEach(In, A);
 }
 
@@ -490,7 +418,7 @@ static bool parseItem(AutomatonReader &In) {
     return In.expected("a state");
   if (In.isWord("MATCH") || In.isWord("TRUE")) {
     if (!In.InUnparsedState)
-      In.Diags.error(In.token().Range, "a transition must appear in a state");
+      In.error("a transition must appear in a state");
     return false;
   }
   In.Pending.HasUnparsedState = true;
@@ -528,11 +456,9 @@ static bool parseAutomaton(AutomatonReader &In, Automaton &A) {
 static void parseFile(AutomatonReader &In, std::vector<Automaton> &Automata) {
   bool IsRecovering = false;
   while (!In.is(Token::Kind::Eof) && !In.Diags.full()) {
-    if (!In.is(Token::Kind::Word) ||
-        !is_contained(FileWords, In.token().Text)) {
+    if (!In.indexIn(FileWords)) {
       if (!IsRecovering && In.isWord("ASSERT"))
-        In.Diags.error(In.token().Range,
-                       "an assertion must appear in an automaton");
+        In.error("an assertion must appear in an automaton");
       else if (!IsRecovering && In.is(Token::Kind::Word))
         In.unknownWord("keyword", FileWords);
       else if (!IsRecovering)
@@ -557,7 +483,7 @@ ParsedAutomata parseAutomata(SourceText &Text, ParseOptions Options) {
   ParsedAutomata Result;
   AutomatonReader In(Text, Result.Diagnostics, Options);
   parseFile(In, Result.Automata);
-  sortByPlace(Result.Diagnostics);
+  sortByPlace(Result.Diagnostics, In.Diags.full());
   assert((Result.hasErrors() ||
           (!Result.Automata.empty() &&
            llvm::all_of(Result.Automata,

@@ -6,6 +6,7 @@
 #include "automaton/Parser.h"
 #include "shared/TextFile.h"
 #include "llvm/Support/Regex.h"
+#include <set>
 
 using namespace llvm;
 
@@ -17,19 +18,25 @@ namespace transver {
 static bool means(StringRef Text, StringRef Formula,
                   std::vector<std::string> &Options) {
   constexpr StringRef Placeholder = "FUNCTION_NAME";
-  size_t At = Text.find(Placeholder);
-  if (At == StringRef::npos)
+  if (!Text.contains(Placeholder))
     return Text == Formula;
-  StringRef After = Text.substr(At + Placeholder.size());
-  if (Formula.size() <= At + After.size() ||
-      Formula.substr(0, At) != Text.substr(0, At) ||
-      Formula.substr(Formula.size() - After.size()) != After)
-    return false;
-  StringRef Name = Formula.substr(At, Formula.size() - After.size() - At);
-  if (!llvm::all_of(Name, [](char C) { return isAlnum(C) || C == '_'; }))
+  const auto [Before, After] = Text.split(Placeholder);
+  StringRef Name = Formula;
+  if (!Name.consume_front(Before) || !Name.consume_back(After) ||
+      Name.empty() ||
+      !llvm::all_of(Name, [](char C) { return isAlnum(C) || C == '_'; }))
     return false;
   Options.push_back(("function=" + Name).str());
   return true;
+}
+
+/// Returns the automata of the property \p Name, if there is one.
+static std::vector<Automaton> automataOf(StringRef Name,
+                                         ArrayRef<std::string> Directories) {
+  SourceText Text;
+  Text.Buffers.push_back(loadProperty(Name, Directories));
+  return Text.Buffers.back() ? parseAutomata(Text).Automata
+                             : std::vector<Automaton>();
 }
 
 /// Returns the name of the property whose automaton has a PROPERTY declaration
@@ -43,18 +50,13 @@ PropertyFinder::propertyOfFormula(std::string Formula,
   if (Regex("^COVEREDGES\\(@CALL\\((.*)\\)\\)$").match(Formula, &Groups))
     Formula = ("G!call(" + Groups[1] + "())").str();
   for (const std::string &Name : propertyNames(Directories)) {
-    SourceText Text;
-    Text.Buffers.push_back(loadProperty(Name, Directories));
-    if (!Text.Buffers.back())
-      continue;
-    ParsedAutomata Parsed = parseAutomata(Text);
+    const std::vector<Automaton> Automata = automataOf(Name, Directories);
     // Skip properties that combine several formulas.
-    if (llvm::any_of(Parsed.Automata, [&](const Automaton &A) {
-          return !A.Property.empty() &&
-                 A.Property != Parsed.Automata.front().Property;
+    if (llvm::any_of(Automata, [&](const Automaton &A) {
+          return !A.Property.empty() && A.Property != Automata.front().Property;
         }))
       continue;
-    for (const Automaton &A : Parsed.Automata)
+    for (const Automaton &A : Automata)
       if (!A.Property.empty() &&
           means(withoutBlanks(A.Property), Formula, Options))
         return Name;
@@ -64,17 +66,10 @@ PropertyFinder::propertyOfFormula(std::string Formula,
 
 /// The formulas of a property's automata, sorted, without blanks.
 std::vector<std::string> PropertyFinder::formulasNamed(StringRef Name) const {
-  std::vector<std::string> Formulas;
-  SourceText Text;
-  Text.Buffers.push_back(loadProperty(Name, Directories));
-  if (!Text.Buffers.back())
-    return Formulas;
-  ParsedAutomata Parsed = parseAutomata(Text);
-  for (const Automaton &A : Parsed.Automata)
-    Formulas.push_back(withoutBlanks(A.Property));
-  llvm::sort(Formulas);
-  Formulas.erase(std::unique(Formulas.begin(), Formulas.end()), Formulas.end());
-  return Formulas;
+  std::set<std::string> Formulas;
+  for (const Automaton &A : automataOf(Name, Directories))
+    Formulas.insert(withoutBlanks(A.Property));
+  return {Formulas.begin(), Formulas.end()};
 }
 
 std::vector<std::string> PropertyFinder::partsOf(StringRef Name) const {
@@ -88,12 +83,10 @@ std::vector<std::string> PropertyFinder::partsOf(StringRef Name) const {
   return Parts.size() > 1 ? Parts : std::vector<std::string>{Name.str()};
 }
 
-/// Returns the property whose automata declare exactly \p Formulas, or an empty
-/// string.
+/// Returns the property whose automata declare exactly \p Formulas, which have
+/// no blanks, or an empty string.
 std::string
 PropertyFinder::propertyOfFormulas(std::vector<std::string> Formulas) const {
-  for (std::string &Formula : Formulas)
-    Formula = withoutBlanks(Formula);
   llvm::sort(Formulas);
   for (const std::string &Name : propertyNames(Directories))
     if (formulasNamed(Name) == Formulas)
@@ -111,12 +104,10 @@ Error PropertyFinder::readFile(StringRef Path, std::vector<std::string> &Names,
     return Fail("cannot read '" + Path + "': " + Buffer.getError().message());
   Regex Check("^(CHECK|COVER)\\(init\\([A-Za-z_0-9]+\\(\\)\\),"
               "(LTL|FQL)\\((.*)\\)\\)$");
-  SmallVector<StringRef, 4> Lines;
-  (*Buffer)->getBuffer().split(Lines, '\n');
   size_t Before = Names.size();
   std::vector<std::string> Formulas;
   unsigned Number = 0;
-  for (StringRef Line : Lines) {
+  for (StringRef Line : split((*Buffer)->getBuffer(), '\n')) {
     ++Number;
     Line = Line.split("//").first.trim();
     if (Line.empty() || Line[0] == '#')

@@ -97,9 +97,9 @@ bool refuseQuery(AutomatonReader &In) {
       !In.isWord("PROGRAM"))
     return false;
   StringRef Name = In.isWord("PROGRAM") ? "PROGRAM-EXIT" : In.token().Text;
-  In.Diags.error(In.token().Range, "'" + Name +
-                                       "' queries another analysis, which an "
-                                       "instrumented program cannot do");
+  In.error("'" + Name +
+           "' queries another analysis, which an "
+           "instrumented program cannot do");
   return true;
 }
 
@@ -119,10 +119,9 @@ std::unique_ptr<Trigger> parseCheck(AutomatonReader &In) {
     return nullptr;
   }
   if (Name.empty() ||
-      !all_of(Name, [](char C) { return isAlnum(C) || C == '_'; })) {
-    In.Diags.error(Q.Range, "expected '==' and a name after '" + Key + "'");
-    return nullptr;
-  }
+      !all_of(Name, [](char C) { return isAlnum(C) || C == '_'; }))
+    return In.Diags.error(Q.Range,
+                          "expected '==' and a name after '" + Key + "'");
   auto T = std::make_unique<Trigger>(
       IsLabel ? Trigger::Kind::Label : Trigger::Kind::Place, Q.Range);
   (IsLabel ? T->Text : T->Other) = Name.str();

@@ -30,7 +30,7 @@ namespace transver {
 static bool parseElements(AutomatonReader &In, ElementSet &Set) {
   if (!In.expectPunct("["))
     return false;
-  while (!In.isPunct("]")) {
+  while (!In.skipPunct("]")) {
     std::vector<Token> Tokens;
     for (unsigned Open = 0;
          !In.is(Token::Kind::Eof) && !In.isPunct(";") &&
@@ -47,21 +47,16 @@ static bool parseElements(AutomatonReader &In, ElementSet &Set) {
     std::string Text = joinTokens(Tokens);
     long long Value;
     bool IsText = Tokens.front().is(Token::Kind::String);
-    if (Set.HoldsStrings) {
+    if (Set.HoldsStrings)
       Set.Init.push_back(IsText ? unescape(withoutQuotes(Text)) : Text);
-    } else if (IsText || StringRef(Text).getAsInteger(0, Value)) {
-      In.Diags.error(Tokens.front().Range,
-                     "elements of a set<int> must be integers");
-      return false;
-    } else {
+    else if (IsText || StringRef(Text).getAsInteger(0, Value))
+      return In.Diags.error(Tokens.front().Range,
+                            "elements of a set<int> must be integers");
+    else
       Set.Init.push_back(std::to_string(Value));
-    }
-    if (In.isPunct(","))
-      In.advance();
-    else if (!In.isPunct("]"))
+    if (!In.isPunct("]") && !In.skipPunct(","))
       return In.expected("',' or ']'");
   }
-  In.advance();
   return true;
 }
 
@@ -70,32 +65,25 @@ static bool parseElements(AutomatonReader &In, ElementSet &Set) {
 bool parseSet(AutomatonReader &In) {
   ElementSet Set;
   In.advance(); // Skip `set`.
-  auto ParseName = [&] {
+  auto ParseName = [&]() -> bool {
     if (!In.is(Token::Kind::Word))
       return In.expected("the set's name");
     Set.Range = In.token().Range;
-    Set.Name = In.token().Text.str();
-    In.advance();
+    Set.Name = In.takeText();
     return true;
   };
   bool NameFirst = In.is(Token::Kind::Word);
   if ((NameFirst && !ParseName()) || !In.expectPunct("<"))
     return false;
-  if (!In.isWord("string") && !In.isWord("int")) {
-    In.Diags.error(In.token().Range,
-                   "the element type of a set must be 'int' or 'string'");
-    return false;
-  }
-  Set.HoldsStrings = In.isWord("string");
-  In.advance();
+  Set.HoldsStrings = In.skipWord("string");
+  if (!Set.HoldsStrings && !In.skipWord("int"))
+    return In.error("the element type of a set must be 'int' or 'string'");
   if (!In.expectPunct(">") || (!NameFirst && !ParseName()))
     return false;
   // Declare the set first, so that errors in its elements do not cascade.
   In.Current->ElementSets.push_back(std::move(Set));
-  if (In.skipPunct("=")) {
-    if (!parseElements(In, In.Current->ElementSets.back()))
-      return false;
-  }
+  if (In.skipPunct("=") && !parseElements(In, In.Current->ElementSets.back()))
+    return false;
   return In.expectPunct(";");
 }
 
@@ -150,8 +138,7 @@ public:
       E.Operands.resize(IsEmpty ? 0 : 1);
       return;
     }
-    const ElementSet *Bare = E.K == CExpr::Kind::Name ? find(E.Text) : nullptr;
-    if (Bare)
+    if (E.K == CExpr::Kind::Name && findNamed(A.ElementSets, E.Text))
       Diags.error(E.Range, "'" + Twine(E.Text) + "' is a set; use '" + E.Text +
                                "[x]' or '" + E.Text + ".empty'");
     for (const auto &Operand : E.Operands)
@@ -173,13 +160,6 @@ public:
   }
 
 private:
-  const ElementSet *find(StringRef Name) const {
-    for (const ElementSet &Set : A.ElementSets)
-      if (Set.Name == Name)
-        return &Set;
-    return nullptr;
-  }
-
   /// Returns the set that E queries if it is `set[e]` or `set.empty`, or null.
   const ElementSet *setOf(const CExpr &E) const {
     bool IsUse = E.K == CExpr::Kind::Subscript ||
@@ -187,7 +167,7 @@ private:
                   StringRef(E.MemberName).lower() == "empty");
     if (!IsUse || E.Operands[0]->K != CExpr::Kind::Name)
       return nullptr;
-    return find(E.Operands[0]->Text);
+    return findNamed(A.ElementSets, E.Operands[0]->Text);
   }
 
   void checkElement(CExpr &E, const ElementSet &Set) {

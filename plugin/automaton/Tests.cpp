@@ -37,19 +37,15 @@ bool startsTest(const AutomatonReader &In) {
     return true;
   if (!T.is(Token::Kind::Word))
     return false;
-  auto IsNamed = [&](const auto &Variable) { return Variable.Name == T.Text; };
   StringRef Next = In.L.lookahead().ltrim();
   // A macro that is applied to a capture or a variable, as in `S_ISDIR($1)`.
   if (looksLikeMacro(T.Text) && Next.consume_front("(")) {
     const StringRef Argument = Next.substr(0, Next.find_first_of(",)")).trim();
-    return hasPrefix(Argument, "$") ||
-           llvm::any_of(In.Current->Locals,
-                        [&](const Local &V) { return V.Name == Argument; });
+    return hasPrefix(Argument, "$") || findNamed(In.Current->Locals, Argument);
   }
-  return T.InAutomaton || llvm::any_of(In.Current->Locals, IsNamed) ||
-         llvm::any_of(In.Current->ElementSets, IsNamed) ||
-         hasPrefix(Next, "==") || hasPrefix(Next, "!=") ||
-         hasPrefix(Next, "[") || hasPrefix(Next, ".");
+  return T.InAutomaton || findNamed(In.Current->Locals, T.Text) ||
+         findNamed(In.Current->ElementSets, T.Text) || hasPrefix(Next, "==") ||
+         hasPrefix(Next, "!=") || hasPrefix(Next, "[") || hasPrefix(Next, ".");
 }
 
 /// Parses a test of automaton variables, such as `n == 3` or `held[$1]`.

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/AutomatonParser.h"
+#include "automaton/Keywords.h"
 #include "automaton/Regex.h"
-#include "llvm/ADT/StringSwitch.h"
 #include <optional>
 
 using namespace llvm;
@@ -25,10 +25,6 @@ const StringRef MatchWords[] = {"LABEL",  "FUNCTIONCALL",   "ENTRY",
                                 "EXIT",   "FUNCTION_ENTRY", "FUNCTION_EXIT",
                                 "cond",   "true",           "OTHERWISE",
                                 "ASSERT", "BRANCH",         "STATEMENT"};
-const StringRef TestWords[] = {
-#define TEST(WORD, KIND) #WORD,
-#include "automaton/TypeTests.def"
-};
 const StringRef AfterTriggerWords[] = {"WHERE", "BEFORE", "AFTER"};
 
 /// Parses the trigger and the type test of one transition, limiting their size.
@@ -36,21 +32,50 @@ class TriggerParser {
 public:
   explicit TriggerParser(AutomatonReader &In) : In(In) {}
   std::unique_ptr<Trigger> parseTriggerOr();
-  std::unique_ptr<TypeTest> parseTypeTest(bool InAnd);
+  std::unique_ptr<TypeTest> parseTypeTestOr();
 
 private:
   std::unique_ptr<Trigger> parseTriggerAnd();
   std::unique_ptr<Trigger> parseTriggerUnary();
-  std::unique_ptr<Trigger> combine(Trigger::Kind K,
-                                   std::unique_ptr<Trigger> Left,
-                                   std::unique_ptr<Trigger> Right);
+  std::unique_ptr<TypeTest> parseTypeTestAnd();
   std::unique_ptr<TypeTest> parseTypeTestUnary();
-  /// Reports an error and returns true if the depth limit is reached.
-  bool isTooDeep() {
+
+  /// Joins two triggers or type tests with `&&` or `||`. \p Right may be null.
+  template <typename Tree>
+  std::unique_ptr<Tree> combine(typename Tree::Kind K,
+                                std::unique_ptr<Tree> Left,
+                                std::unique_ptr<Tree> Right) {
+    if (!Right)
+      return nullptr;
+    if (++Nodes > MaxTriggerNodes)
+      return In.Diags.error(Right->Range, std::is_same_v<Tree, Trigger>
+                                              ? "the trigger is too long"
+                                              : "the type test is too long");
+    auto T = std::make_unique<Tree>(K, In.since(Left->Range));
+    T->Operands.push_back(std::move(Left));
+    T->Operands.push_back(std::move(Right));
+    return T;
+  }
+
+  /// Parses `!` followed by a \p Unary, or a \p Disjunction in parentheses.
+  template <typename Tree>
+  std::unique_ptr<Tree>
+  parseNested(std::unique_ptr<Tree> (TriggerParser::*Unary)(),
+              std::unique_ptr<Tree> (TriggerParser::*Disjunction)()) {
     if (Depth == MaxTriggerDepth)
-      In.Diags.error(In.token().Range, "nested too deeply; the limit is " +
-                                           Twine(MaxTriggerDepth) + " levels");
-    return Depth == MaxTriggerDepth;
+      return In.error("nested too deeply; the limit is " +
+                      Twine(MaxTriggerDepth) + " levels");
+    const Token First = In.token();
+    In.advance();
+    ++Depth;
+    std::unique_ptr<Tree> Operand =
+        (this->*(First.isPunct("!") ? Unary : Disjunction))();
+    --Depth;
+    if (!Operand || First.isPunct("("))
+      return Operand && In.expectPunct(")") ? std::move(Operand) : nullptr;
+    auto T = std::make_unique<Tree>(Tree::Kind::Not, In.since(First.Range));
+    T->Operands.push_back(std::move(Operand));
+    return T;
   }
 
   AutomatonReader &In;
@@ -64,40 +89,24 @@ private:
 // Triggers without operands
 //===----------------------------------------------------------------------===//
 
-static bool parseRegex(AutomatonReader &In, std::string &Text,
-                       std::string &Spelling) {
-  TextRange Open = In.token().Range, Body;
-  if (!In.L.scanRegex(Body)) {
-    In.Diags.error(Open, "expected ']' to match this '['");
-    return false;
+/// Parses the word, string or `[regex]` with which the trigger at \p Begin ends.
+static std::unique_ptr<Trigger>
+parseMatchText(AutomatonReader &In, Trigger::Kind K, TextRange Begin) {
+  auto T = std::make_unique<Trigger>(K, Begin);
+  T->IsRegex = In.isPunct("[");
+  if (T->IsRegex) {
+    TextRange Body;
+    if (!In.L.scanRegex(Body))
+      return In.error("expected ']' to match this '['");
+    T->Other = In.L.text(Body).str();
+    T->Text = In.Current->usesCPAcheckerSemantics() ? unescapeRegex(T->Other)
+                                                    : T->Other;
+    if (const std::string Problem = checkRegex(T->Text); !Problem.empty())
+      return In.Diags.error(Body, "invalid regular expression: " + Problem);
+  } else {
+    T->Text = In.takeText();
   }
-  Spelling = In.L.text(Body).str();
-  Text = In.Current->usesCPAcheckerSemantics() ? unescapeRegex(Spelling)
-                                               : Spelling;
-  std::string Problem = checkRegex(Text);
-  if (Problem.empty())
-    return true;
-  In.Diags.error(Body, "invalid regular expression: " + Problem);
-  return false;
-}
-
-/// Parses `MATCH "text"` or `MATCH [regex]`.
-static std::unique_ptr<Trigger> parseMatchText(AutomatonReader &In,
-                                               TextRange Begin) {
-  if (In.isPunct("[")) {
-    std::string Regex, Spelling;
-    if (!parseRegex(In, Regex, Spelling))
-      return nullptr;
-    auto T = std::make_unique<Trigger>(Trigger::Kind::Regex, In.since(Begin));
-    T->Text = std::move(Regex);
-    T->Other = std::move(Spelling);
-    T->IsRegex = true;
-    return T;
-  }
-  std::string Text = unescape(withoutQuotes(In.token().Text));
-  In.advance();
-  auto T = std::make_unique<Trigger>(Trigger::Kind::Text, In.since(Begin));
-  T->Text = std::move(Text);
+  T->Range = In.since(Begin);
   return T;
 }
 
@@ -105,31 +114,14 @@ static std::unique_ptr<Trigger> parseMatchText(AutomatonReader &In,
 /// quoted. LABEL also takes a `[regex]`.
 static std::unique_ptr<Trigger> parseMatchLabel(AutomatonReader &In,
                                                 TextRange Begin) {
-  auto K =
-      In.isWord("LABEL") ? Trigger::Kind::Label : Trigger::Kind::FunctionCall;
+  const bool IsLabel = In.isWord("LABEL");
   In.advance();
-  std::string Text, Spelling;
-  bool IsRegex = false;
-  if (In.is(Token::Kind::Word)) {
-    Text = In.token().Text.str();
-    In.advance();
-  } else if (In.is(Token::Kind::String)) {
-    Text = unescape(withoutQuotes(In.token().Text));
-    In.advance();
-  } else if (In.isPunct("[") && K == Trigger::Kind::Label) {
-    IsRegex = true;
-    if (!parseRegex(In, Text, Spelling))
-      return nullptr;
-  } else {
-    In.expected(K == Trigger::Kind::Label ? "the name of a label"
-                                          : "the name of a function");
-    return nullptr;
-  }
-  auto T = std::make_unique<Trigger>(K, In.since(Begin));
-  T->Text = std::move(Text);
-  T->Other = std::move(Spelling);
-  T->IsRegex = IsRegex;
-  return T;
+  if (!In.is(Token::Kind::Word) && !In.is(Token::Kind::String) &&
+      !(IsLabel && In.isPunct("[")))
+    return In.expected(IsLabel ? "the name of a label"
+                               : "the name of a function");
+  return parseMatchText(
+      In, IsLabel ? Trigger::Kind::Label : Trigger::Kind::FunctionCall, Begin);
 }
 
 static std::unique_ptr<Trigger> parseMatch(AutomatonReader &In) {
@@ -146,8 +138,10 @@ static std::unique_ptr<Trigger> parseMatch(AutomatonReader &In) {
     CParser P(Part, In.Diags, CParser::Mode::Pattern);
     return parsePattern(P, T->Pattern) ? std::move(T) : nullptr;
   }
-  if (In.is(Token::Kind::String) || In.isPunct("["))
-    return parseMatchText(In, Begin);
+  if (In.is(Token::Kind::String))
+    return parseMatchText(In, Trigger::Kind::Text, Begin);
+  if (In.isPunct("["))
+    return parseMatchText(In, Trigger::Kind::Regex, Begin);
   if (In.skipPunct("!")) {
     if (!In.expectWord("cond"))
       return nullptr;
@@ -156,54 +150,32 @@ static std::unique_ptr<Trigger> parseMatch(AutomatonReader &In) {
   if (In.isPunct(".")) {
     TextRange Dot = In.token().Range;
     In.advance();
-    if (!In.isPunct("*") || In.token().SpaceBefore) {
-      In.Diags.error(Dot, "expected '.*'", ".*");
-      return nullptr;
-    }
-    In.advance();
+    if (In.token().SpaceBefore || !In.skipPunct("*"))
+      return In.Diags.error(Dot, "expected '.*'", ".*");
     return std::make_unique<Trigger>(Trigger::Kind::AnyText, In.since(Begin));
   }
-  if (!In.is(Token::Kind::Word)) {
-    In.expected("a pattern");
-    return nullptr;
-  }
+  if (!In.is(Token::Kind::Word))
+    return In.expected("a pattern");
   if (In.isWord("LABEL") || In.isWord("FUNCTIONCALL"))
     return parseMatchLabel(In, Begin);
   if (refuseQuery(In))
     return nullptr;
   StringRef Word = In.token().Text;
-  const std::optional<Trigger::Kind> K =
-      StringSwitch<std::optional<Trigger::Kind>>(Word)
-          .Case("ENTRY", Trigger::Kind::Entry)
-          .Case("EXIT", Trigger::Kind::Exit)
-          .Case("FUNCTION_ENTRY", Trigger::Kind::FunctionEntry)
-          .Case("FUNCTION_EXIT", Trigger::Kind::FunctionExit)
-          .Case("cond", Trigger::Kind::Cond)
-          .Case("BRANCH", Trigger::Kind::Branch)
-          .Case("STATEMENT", Trigger::Kind::Statement)
-          .Case("true", Trigger::Kind::True)
-          .Case("OTHERWISE", Trigger::Kind::True)
-          .Case("ASSERT", Trigger::Kind::False)
-          .Default(std::nullopt);
-  if (!K) {
-    if (Word == "TRUE" || Word == "FALSE")
-      In.Diags.error(Begin,
-                     "'" + Word + "' is a trigger by itself; remove 'MATCH'");
-    else
-      In.unknownWord("trigger", MatchWords);
-    return nullptr;
-  }
-  if (Word == "OTHERWISE" && !In.Current->States.back().UseFirst) {
-    In.Diags.error(
-        In.token().Range,
+  if (Word == "TRUE" || Word == "FALSE")
+    return In.Diags.error(
+        Begin, "'" + Word + "' is a trigger by itself; remove 'MATCH'");
+  const auto *Found =
+      find_if(PlainMatches, [&](const auto &Row) { return Row.first == Word; });
+  if (Found == std::end(PlainMatches))
+    return In.unknownWord("trigger", MatchWords);
+  if (Word == "OTHERWISE" && !In.Current->States.back().UseFirst)
+    return In.error(
         "'MATCH OTHERWISE' can only appear in a state with USEFIRST");
-    return nullptr;
-  }
   if (Word == "ASSERT")
     In.Diags.warning({Begin.Buffer, Begin.Begin, In.token().Range.End},
                      "'MATCH ASSERT' never matches in a C program");
   In.advance();
-  return std::make_unique<Trigger>(*K, In.since(Begin));
+  return std::make_unique<Trigger>(Found->second, In.since(Begin));
 }
 
 static std::unique_ptr<Trigger> parseCoversLines(AutomatonReader &In) {
@@ -214,17 +186,14 @@ static std::unique_ptr<Trigger> parseCoversLines(AutomatonReader &In) {
   std::vector<unsigned> Lines;
   for (; In.is(Token::Kind::Number); In.advance()) {
     unsigned Line;
-    if (In.token().Text.getAsInteger(10, Line) || Line == 0) {
-      In.Diags.error(In.token().Range, "expected the number of a line");
-      return nullptr;
-    }
+    if (In.token().Text.getAsInteger(10, Line) || Line == 0)
+      return In.error("expected the number of a line");
     Lines.push_back(Line);
   }
-  if (Lines.empty() || !In.isPunct(")")) {
-    In.expected(Lines.empty() ? "the number of a line" : "')'");
+  if (Lines.empty())
+    return In.expected("the number of a line");
+  if (!In.expectPunct(")"))
     return nullptr;
-  }
-  In.advance();
   auto T =
       std::make_unique<Trigger>(Trigger::Kind::CoversLines, In.since(Begin));
   T->Lines = std::move(Lines);
@@ -235,31 +204,22 @@ static std::unique_ptr<Trigger> parseCoversLines(AutomatonReader &In) {
 /// automaton.
 static std::unique_ptr<Trigger> parsePlace(AutomatonReader &In) {
   TextRange Begin = In.token().Range;
-  if (In.Current->K != Automaton::Kind::Condition) {
-    In.Diags.error(Begin, "'" + In.token().Text +
-                              "' can only appear in a CONDITION automaton");
-    return nullptr;
-  }
-  if (!In.isWord("PLACE")) {
-    auto K = In.isWord("HOLDS") ? Trigger::Kind::Holds : Trigger::Kind::Fails;
-    In.advance();
-    return std::make_unique<Trigger>(K, Begin);
-  }
+  if (In.Current->K != Automaton::Kind::Condition)
+    return In.error("'" + In.token().Text +
+                    "' can only appear in a CONDITION automaton");
+  if (In.skipWord("HOLDS"))
+    return std::make_unique<Trigger>(Trigger::Kind::Holds, Begin);
+  if (In.skipWord("FAILS"))
+    return std::make_unique<Trigger>(Trigger::Kind::Fails, Begin);
   In.advance();
-  if (!In.is(Token::Kind::String)) {
-    In.expected("a location, as in \"file.c:12:7\"");
-    return nullptr;
-  }
+  if (!In.is(Token::Kind::String))
+    return In.expected("a location, as in \"file.c:12:7\"");
   auto T = std::make_unique<Trigger>(Trigger::Kind::Place, Begin);
   T->Text = unescape(withoutQuotes(In.token().Text));
-  StringRef File, Number;
-  std::tie(File, Number) = StringRef(T->Text).rsplit(':');
+  const auto [File, Number] = StringRef(T->Text).rsplit(':');
   unsigned Line = 0;
-  if (File.empty() || Number.getAsInteger(10, Line) || Line == 0) {
-    In.Diags.error(In.token().Range, "a location must be \"file:line\" or "
-                                     "\"file:line:column\"");
-    return nullptr;
-  }
+  if (File.empty() || Number.getAsInteger(10, Line) || Line == 0)
+    return In.error("a location must be \"file:line\" or \"file:line:column\"");
   In.advance();
   T->Range = In.since(Begin);
   return T;
@@ -270,18 +230,11 @@ static std::unique_ptr<Trigger> parsePlace(AutomatonReader &In) {
 static std::unique_ptr<Trigger> parseEqual(AutomatonReader &In) {
   TextRange Begin = In.token().Range;
   auto T = std::make_unique<Trigger>(Trigger::Kind::Equal, Begin);
-  auto Variable = [&](std::string &Name) {
-    if (In.is(Token::Kind::Word))
-      for (const Local &V : In.Current->Locals)
-        if (V.Name == In.token().Text)
-          Name = V.Name;
-    if (!Name.empty()) {
-      In.advance();
-      return true;
-    }
-    In.Diags.error(In.token().Range,
-                   "'" + In.token().Text + "' is not an automaton variable");
-    return false;
+  auto Variable = [&](std::string &Name) -> bool {
+    if (!findNamed(In.Current->Locals, In.token().Text))
+      return In.error("'" + In.token().Text + "' is not an automaton variable");
+    Name = In.takeText();
+    return true;
   };
   if (!Variable(T->Text))
     return nullptr;
@@ -296,32 +249,14 @@ static std::unique_ptr<Trigger> parseEqual(AutomatonReader &In) {
 // Triggers
 //===----------------------------------------------------------------------===//
 
-std::unique_ptr<Trigger>
-TriggerParser::combine(Trigger::Kind K, std::unique_ptr<Trigger> Left,
-                       std::unique_ptr<Trigger> Right) {
-  if (!Left || !Right)
-    return nullptr;
-  if (++Nodes > MaxTriggerNodes) {
-    In.Diags.error(Right->Range, "the trigger is too long");
-    return nullptr;
-  }
-  auto T = std::make_unique<Trigger>(K, In.since(Left->Range));
-  T->Operands.push_back(std::move(Left));
-  T->Operands.push_back(std::move(Right));
-  return T;
-}
-
 std::unique_ptr<Trigger> TriggerParser::parseTriggerOr() {
   std::unique_ptr<Trigger> Left = parseTriggerAnd();
-  while (Left && In.isPunct("||")) {
-    In.advance();
+  while (Left && In.skipPunct("||")) {
     std::unique_ptr<Trigger> Right = parseTriggerAnd();
     // CPAchecker gives `&&` and `||` the same precedence, unlike C. Require
     // parentheses wherever the two readings differ.
-    if (Right && SawAnd) {
-      In.Diags.error(Right->Range, "'&&' after '||' needs parentheses");
-      return nullptr;
-    }
+    if (Right && SawAnd)
+      return In.Diags.error(Right->Range, "'&&' after '||' needs parentheses");
     Left = combine(Trigger::Kind::Or, std::move(Left), std::move(Right));
   }
   return Left;
@@ -330,31 +265,17 @@ std::unique_ptr<Trigger> TriggerParser::parseTriggerOr() {
 std::unique_ptr<Trigger> TriggerParser::parseTriggerAnd() {
   std::unique_ptr<Trigger> Left = parseTriggerUnary();
   bool Chain = Left && In.isPunct("&&");
-  while (Left && In.isPunct("&&")) {
-    In.advance();
+  while (Left && In.skipPunct("&&"))
     Left = combine(Trigger::Kind::And, std::move(Left), parseTriggerUnary());
-  }
   SawAnd = Chain;
   return Left;
 }
 
 std::unique_ptr<Trigger> TriggerParser::parseTriggerUnary() {
   TextRange Begin = In.token().Range;
-  if (In.isPunct("!") || (In.isPunct("(") && !isOperandInParentheses(In))) {
-    if (isTooDeep())
-      return nullptr;
-    bool IsNot = In.isPunct("!");
-    In.advance();
-    ++Depth;
-    std::unique_ptr<Trigger> Operand =
-        IsNot ? parseTriggerUnary() : parseTriggerOr();
-    --Depth;
-    if (!Operand || !IsNot)
-      return Operand && In.expectPunct(")") ? std::move(Operand) : nullptr;
-    auto T = std::make_unique<Trigger>(Trigger::Kind::Not, In.since(Begin));
-    T->Operands.push_back(std::move(Operand));
-    return T;
-  }
+  if (In.isPunct("!") || (In.isPunct("(") && !isOperandInParentheses(In)))
+    return parseNested(&TriggerParser::parseTriggerUnary,
+                       &TriggerParser::parseTriggerOr);
   if (In.isWord("MATCH"))
     return parseMatch(In);
   if (In.isWord("COVERS_LINES"))
@@ -368,33 +289,22 @@ std::unique_ptr<Trigger> TriggerParser::parseTriggerUnary() {
       IsTrue || In.isWord("FALSE") || In.isWord("false")) {
     auto K = IsTrue ? Trigger::Kind::True : Trigger::Kind::False;
     In.advance();
-    if (In.isPunct("==") || In.isPunct("!=")) {
-      In.Diags.error(In.token().Range,
-                     "triggers cannot be compared; use '!', '&&' and '||'");
-      return nullptr;
-    }
+    if (In.isPunct("==") || In.isPunct("!="))
+      return In.error("triggers cannot be compared; use '!', '&&' and '||'");
     return std::make_unique<Trigger>(K, Begin);
   }
   if (In.isWord("CHECK"))
     return parseCheck(In);
   if (refuseQuery(In))
     return nullptr;
-  if (startsTest(In)) {
-    std::unique_ptr<Trigger> T = parseTest(In);
-    if (!T || ++Tests <= MaxTriggerTests)
-      return T;
-    In.Diags.error(T->Range,
-                   "too many variable tests in this trigger (maximum " +
-                       Twine(MaxTriggerTests) + ")");
-    return nullptr;
-  }
-  if (In.is(Token::Kind::Word) &&
-      !nearestWord(In.token().Text, {"MATCH", "COVERS_LINES"}).empty()) {
-    In.unknownWord("keyword", {"MATCH", "COVERS_LINES"});
-    return nullptr;
-  }
-  In.expected("a trigger");
-  return nullptr;
+  if (!startsTest(In))
+    return In.expected("a trigger", {"MATCH", "COVERS_LINES"});
+  std::unique_ptr<Trigger> T = parseTest(In);
+  if (T && ++Tests > MaxTriggerTests)
+    return In.Diags.error(T->Range,
+                          "too many variable tests in this trigger (maximum " +
+                              Twine(MaxTriggerTests) + ")");
+  return T;
 }
 
 //===----------------------------------------------------------------------===//
@@ -413,90 +323,47 @@ static bool parseCapture(AutomatonReader &In, TypeTest &T) {
   return In.expectPunct(")");
 }
 
-static std::unique_ptr<TypeTest> parseWidth(AutomatonReader &In) {
-  auto T = std::make_unique<TypeTest>(TypeTest::Kind::Width, In.token().Range);
-  if (!parseCapture(In, *T))
-    return nullptr;
-  unsigned Precedence =
-      In.is(Token::Kind::Punct) ? binaryPrecedence(In.token().Text) : 0;
+/// Parses the `<= 32` of a WIDTH test.
+static bool parseWidthBound(AutomatonReader &In, TypeTest &T) {
+  const unsigned Precedence = binaryPrecedence(In.token().Text);
   if (Precedence != binaryPrecedence("==") &&
-      Precedence != binaryPrecedence("<")) {
-    In.expected("a comparison after WIDTH");
-    return nullptr;
-  }
-  T->Op = In.token().Text.str();
+      Precedence != binaryPrecedence("<"))
+    return In.expected("a comparison after WIDTH");
+  T.Op = In.token().Text.str();
   In.advance();
-  if (!In.is(Token::Kind::Number) ||
-      In.token().Text.getAsInteger(10, T->Value)) {
-    In.expected("a number of bits");
-    return nullptr;
-  }
+  if (!In.is(Token::Kind::Number) || In.token().Text.getAsInteger(10, T.Value))
+    return In.expected("a number of bits");
   In.advance();
-  T->Range = In.since(T->Range);
-  return T;
+  return true;
 }
 
-/// Parses a type test: a conjunction (`&&`) if \p InAnd is set, otherwise a
-/// disjunction (`||`) of conjunctions.
-std::unique_ptr<TypeTest> TriggerParser::parseTypeTest(bool InAnd) {
-  StringRef Op = InAnd ? "&&" : "||";
-  auto Operand = [&] {
-    return InAnd ? parseTypeTestUnary() : parseTypeTest(/*InAnd=*/true);
-  };
-  std::unique_ptr<TypeTest> Left = Operand();
-  while (Left && In.isPunct(Op)) {
-    In.advance();
-    std::unique_ptr<TypeTest> Right = Operand();
-    if (!Right)
-      return nullptr;
-    if (++Nodes > MaxTriggerNodes) {
-      In.Diags.error(Right->Range, "the type test is too long");
-      return nullptr;
-    }
-    auto T = std::make_unique<TypeTest>(InAnd ? TypeTest::Kind::And
-                                              : TypeTest::Kind::Or,
-                                        In.since(Left->Range));
-    T->Operands.push_back(std::move(Left));
-    T->Operands.push_back(std::move(Right));
-    Left = std::move(T);
-  }
+std::unique_ptr<TypeTest> TriggerParser::parseTypeTestOr() {
+  std::unique_ptr<TypeTest> Left = parseTypeTestAnd();
+  while (Left && In.skipPunct("||"))
+    Left = combine(TypeTest::Kind::Or, std::move(Left), parseTypeTestAnd());
+  return Left;
+}
+
+std::unique_ptr<TypeTest> TriggerParser::parseTypeTestAnd() {
+  std::unique_ptr<TypeTest> Left = parseTypeTestUnary();
+  while (Left && In.skipPunct("&&"))
+    Left = combine(TypeTest::Kind::And, std::move(Left), parseTypeTestUnary());
   return Left;
 }
 
 std::unique_ptr<TypeTest> TriggerParser::parseTypeTestUnary() {
   TextRange Begin = In.token().Range;
-  if (In.isPunct("!") || In.isPunct("(")) {
-    if (isTooDeep())
-      return nullptr;
-    bool IsNot = In.isPunct("!");
-    In.advance();
-    ++Depth;
-    std::unique_ptr<TypeTest> Inner =
-        IsNot ? parseTypeTestUnary() : parseTypeTest(false);
-    --Depth;
-    if (!Inner || !IsNot)
-      return Inner && In.expectPunct(")") ? std::move(Inner) : nullptr;
-    auto T = std::make_unique<TypeTest>(TypeTest::Kind::Not, In.since(Begin));
-    T->Operands.push_back(std::move(Inner));
-    return T;
-  }
-  if (!In.is(Token::Kind::Word)) {
-    In.expected("a type test, as in 'SIGNED($0)'");
-    return nullptr;
-  }
-  if (In.isWord("WIDTH"))
-    return parseWidth(In);
-  const std::optional<TypeTest::Kind> K =
-      StringSwitch<std::optional<TypeTest::Kind>>(In.token().Text)
-#define TEST(WORD, KIND) .Case(#WORD, TypeTest::Kind::KIND)
-#include "automaton/TypeTests.def"
-          .Default(std::nullopt);
-  if (!K) {
-    In.unknownWord("type test", TestWords);
-    return nullptr;
-  }
-  auto T = std::make_unique<TypeTest>(*K, Begin);
-  if (!parseCapture(In, *T))
+  if (In.isPunct("!") || In.isPunct("("))
+    return parseNested(&TriggerParser::parseTypeTestUnary,
+                       &TriggerParser::parseTypeTestOr);
+  if (!In.is(Token::Kind::Word))
+    return In.expected("a type test, as in 'SIGNED($0)'");
+  const std::optional<unsigned> K = In.indexIn(TestWords);
+  if (!K)
+    return In.unknownWord("type test", TestWords);
+  auto T = std::make_unique<TypeTest>(TypeTest::Kind(*K), Begin);
+  if (!parseCapture(In, *T) ||
+      (T->K == TypeTest::Kind::Width && !parseWidthBound(In, *T)))
     return nullptr;
   T->Range = In.since(Begin);
   return T;
@@ -513,9 +380,8 @@ bool parseTransition(AutomatonReader &In, State &S) {
   T.When = Triggers.parseTriggerOr();
   if (!T.When)
     return false;
-  if (In.isWord("WHERE")) {
-    In.advance();
-    T.Where = Triggers.parseTypeTest(/*InAnd=*/false);
+  if (In.skipWord("WHERE")) {
+    T.Where = Triggers.parseTypeTestOr();
     if (!T.Where)
       return false;
   }
@@ -523,13 +389,8 @@ bool parseTransition(AutomatonReader &In, State &S) {
     T.Place = In.isWord("BEFORE") ? Placement::Before : Placement::After;
     In.advance();
   }
-  if (!In.isPunct("->")) {
-    if (In.is(Token::Kind::Word) &&
-        !nearestWord(In.token().Text, AfterTriggerWords).empty())
-      return In.unknownWord("keyword", AfterTriggerWords);
-    return In.expected("'->'");
-  }
-  In.advance();
+  if (!In.skipPunct("->"))
+    return In.expected("'->'", AfterTriggerWords);
   unsigned StateIndex = &S - In.Current->States.data();
   if (!parseActions(In, T) ||
       !parseTarget(In, T, StateIndex, S.Transitions.size()))

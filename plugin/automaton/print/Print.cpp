@@ -3,8 +3,10 @@
 
 #include "automaton/print/Print.h"
 #include "automaton/CParser.h"
+#include "automaton/Keywords.h"
 #include "automaton/Lexer.h"
 #include "automaton/print/PrintParts.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
@@ -68,7 +70,7 @@ void printTree(raw_ostream &OS, const Node &N, LeafPrinter Leaf) {
     return Operand(*N.Operands[0], levelOf(*N.Operands[0]) < 3);
   }
   if (levelOf(N) == 3)
-    return Leaf(N);
+    return Leaf(OS, N);
   for (size_t I = 0; I != N.Operands.size(); ++I) {
     const Node &Child = *N.Operands[I];
     if (I > 0)
@@ -134,8 +136,7 @@ void printTriggerLeaf(raw_ostream &OS, const Trigger &T) {
     return;
   case Trigger::Kind::CoversLines:
     OS << "COVERS_LINES(";
-    for (size_t I = 0; I != T.Lines.size(); ++I)
-      OS << (I ? " " : "") << T.Lines[I];
+    interleave(T.Lines, OS, " ");
     OS << ')';
     return;
   case Trigger::Kind::Place:
@@ -176,68 +177,36 @@ void printTriggerLeaf(raw_ostream &OS, const Trigger &T) {
   case Trigger::Kind::FunctionCall:
     OS << "FUNCTIONCALL " << quoted(T.Text);
     return;
-  case Trigger::Kind::Entry:
-    OS << "ENTRY";
-    return;
-  case Trigger::Kind::Exit:
-    OS << "EXIT";
-    return;
-  case Trigger::Kind::FunctionEntry:
-    OS << "FUNCTION_ENTRY";
-    return;
-  case Trigger::Kind::FunctionExit:
-    OS << "FUNCTION_EXIT";
-    return;
-  case Trigger::Kind::Cond:
-    OS << "cond";
-    return;
-  case Trigger::Kind::NotCond:
-    OS << "!cond";
-    return;
-  case Trigger::Kind::Branch:
-    OS << "BRANCH";
-    return;
-  case Trigger::Kind::Statement:
-    OS << "STATEMENT";
-    return;
   default:
-    OS << ".*";
-    return;
+    for (const auto &[Word, K] : PlainMatches)
+      if (K == T.K)
+        OS << Word;
   }
 }
 
 void printTypeTestLeaf(raw_ostream &OS, const TypeTest &T) {
-  static const char *const Keywords[] = {
-#define TEST(WORD, KIND) #WORD,
-#include "automaton/TypeTests.def"
-  };
-  OS << Keywords[static_cast<unsigned>(T.K)] << "($" << T.Capture << ')';
+  OS << TestWords[unsigned(T.K)] << "($" << T.Capture << ')';
   if (T.K == TypeTest::Kind::Width)
     OS << ' ' << T.Op << ' ' << T.Value;
 }
 
+/// Returns the name of the state \p Index. An undefined state (ResidualState)
+/// gets a name that no state of \p A has.
+std::string stateName(const Automaton &A, unsigned Index) {
+  if (Index < A.States.size())
+    return A.States[Index].Name;
+  std::string Name = "__RESIDUAL";
+  while (any_of(A.States, [&](const State &S) { return S.Name == Name; }))
+    Name += '_';
+  return Name;
+}
+
 void printTarget(raw_ostream &OS, const Automaton &A, const Transition &T) {
-  switch (T.To) {
-  case Transition::Target::State:
-    OS << "GOTO "
-       << (T.ToState < A.States.size() ? A.States[T.ToState].Name
-                                       : residualName(A));
-    return;
-  case Transition::Target::Error:
-    OS << "ERROR";
-    if (!T.ErrorMessage.empty())
-      OS << '(' << quoted(T.ErrorMessage) << ')';
-    return;
-  case Transition::Target::Stop:
-    OS << "STOP";
-    return;
-  case Transition::Target::Break:
-    OS << "BREAK";
-    return;
-  case Transition::Target::Goal:
-    OS << "GOAL";
-    return;
-  }
+  OS << TargetWords[unsigned(T.To)];
+  if (T.To == Transition::Target::State)
+    OS << ' ' << stateName(A, T.ToState);
+  else if (T.To == Transition::Target::Error && !T.ErrorMessage.empty())
+    OS << '(' << quoted(T.ErrorMessage) << ')';
 }
 
 void printState(raw_ostream &OS, const Automaton &A, const State &S) {
@@ -265,47 +234,13 @@ void printState(raw_ostream &OS, const Automaton &A, const State &S) {
 
 } // namespace
 
-StringRef nameOf(At Where) {
-  switch (Where) {
-  case At::True:
-    return "TRUE";
-  case At::False:
-    return "FALSE";
-  case At::LoopHead:
-    return "LOOP_HEAD";
-  case At::Init:
-    return "INIT";
-  case At::FunctionEntry:
-    return "FUNCTION_ENTRY";
-  case At::FunctionExit:
-    return "FUNCTION_EXIT";
-  case At::Exit:
-    return "EXIT";
-  }
-  return "";
-}
-
-std::string residualName(const Automaton &A) {
-  std::string Name = "__RESIDUAL";
-  auto Taken = [&](const State &S) { return S.Name == Name; };
-  while (any_of(A.States, Taken))
-    Name += '_';
-  return Name;
-}
-
-void printTrigger(raw_ostream &OS, const Trigger &T) {
-  printTree(OS, T, [&](const Trigger &Leaf) { printTriggerLeaf(OS, Leaf); });
-}
-
-void printTypeTest(raw_ostream &OS, const TypeTest &T) {
-  printTree(OS, T, [&](const TypeTest &Leaf) { printTypeTestLeaf(OS, Leaf); });
-}
+StringRef nameOf(At Where) { return AtWords[unsigned(Where)]; }
 
 void printHead(raw_ostream &OS, const Transition &T) {
-  printTrigger(OS, *T.When);
+  printTree(OS, *T.When, printTriggerLeaf);
   if (T.Where) {
     OS << " WHERE ";
-    printTypeTest(OS, *T.Where);
+    printTree(OS, *T.Where, printTypeTestLeaf);
   }
   if (T.Place != Placement::Default)
     OS << (T.Place == Placement::Before ? " BEFORE" : " AFTER");
@@ -326,12 +261,9 @@ void printAction(raw_ostream &OS, const Action &A) {
     return;
   case Action::Kind::Do: {
     OS << "DO {";
-    bool First = true;
-    for (const auto &Child : A.Body->Children) {
-      OS << (First ? "" : " ");
-      First = false;
-      printStmt(OS, *Child);
-    }
+    ListSeparator Space(" ");
+    for (const auto &Child : A.Body->Children)
+      printStmt(OS << Space, *Child);
     OS << '}';
     return;
   }
@@ -345,34 +277,9 @@ void printAction(raw_ostream &OS, const Action &A) {
 }
 
 void printAutomaton(raw_ostream &OS, const Automaton &A) {
-  switch (A.K) {
-  case Automaton::Kind::Observer:
-    OS << "OBSERVER";
-    break;
-  case Automaton::Kind::Control:
-    OS << "CONTROL";
-    break;
-  case Automaton::Kind::Instrumentation:
-    OS << "INSTRUMENTATION";
-    break;
-  case Automaton::Kind::Condition:
-    OS << "CONDITION";
-    break;
-  }
-  OS << " AUTOMATON " << A.Name;
-  switch (A.ForEach) {
-  case Automaton::Each::Program:
-    break;
-  case Automaton::Each::Loop:
-    OS << " FOR EACH LOOP";
-    break;
-  case Automaton::Each::Function:
-    OS << " FOR EACH FUNCTION";
-    break;
-  case Automaton::Each::Allocation:
-    OS << " FOR EACH ALLOCATION";
-    break;
-  }
+  OS << FileWords[unsigned(A.K)] << " AUTOMATON " << A.Name;
+  if (A.ForEach != Automaton::Each::Program)
+    OS << " FOR EACH " << EachWords[unsigned(A.ForEach) - 1];
   OS << "\n\n";
   if (!A.Property.empty())
     OS << "PROPERTY " << quoted(A.Property) << '\n';
@@ -415,10 +322,7 @@ void printAutomaton(raw_ostream &OS, const Automaton &A) {
     OS << "SHADOW " << S.Name << ";\n";
   for (const BlockSet &B : A.BlockSets)
     OS << "BLOCKS " << B.Name << ";\n";
-  OS << "INITIAL STATE "
-     << (A.Initial == ResidualState ? residualName(A)
-                                    : A.States[A.Initial].Name)
-     << ";\n\n";
+  OS << "INITIAL STATE " << stateName(A, A.Initial) << ";\n\n";
   for (const State &S : A.States)
     printState(OS, A, S);
   OS << "END AUTOMATON\n";

@@ -7,7 +7,9 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "automaton/Keywords.h"
 #include "automaton/print/PrintParts.h"
+#include "llvm/ADT/StringSet.h"
 
 using namespace llvm;
 
@@ -31,20 +33,10 @@ std::string escaped(StringRef Text) {
 }
 
 std::string targetNode(const Automaton &A, const Transition &T) {
-  switch (T.To) {
-  case Transition::Target::State:
-    return T.ToState < A.States.size() ? "s" + std::to_string(T.ToState)
-                                       : "residual";
-  case Transition::Target::Error:
-    return "error";
-  case Transition::Target::Stop:
-    return "stop";
-  case Transition::Target::Break:
-    return "break";
-  case Transition::Target::Goal:
-    return "goal";
-  }
-  return "";
+  if (T.To != Transition::Target::State)
+    return TargetWords[unsigned(T.To)].lower();
+  return T.ToState < A.States.size() ? "s" + std::to_string(T.ToState)
+                                     : "residual";
 }
 
 } // namespace
@@ -81,29 +73,20 @@ void printAutomatonAsDot(raw_ostream &OS, const Automaton &A) {
   }
   std::string Edges;
   raw_string_ostream EdgeStream(Edges);
-  bool Error = false, Stop = false, Break = false, Goal = false,
-       Residual = false;
+  StringSet<> Targets;
   for (size_t I = 0; I != A.States.size(); ++I) {
     for (const Transition &T : A.States[I].Transitions) {
-      Error |= T.To == Transition::Target::Error;
-      Stop |= T.To == Transition::Target::Stop;
-      Break |= T.To == Transition::Target::Break;
-      Goal |= T.To == Transition::Target::Goal;
-      Residual |=
-          T.To == Transition::Target::State && T.ToState >= A.States.size();
+      Targets.insert(targetNode(A, T));
       EdgeStream << "  s" << I << " -> " << targetNode(A, T) << " [label=\""
                  << escaped(transitionLabel(T)) << "\"];\n";
     }
   }
-  if (Error)
+  if (Targets.count("error"))
     OS << "  error [label=\"ERROR\", peripheries=2];\n";
-  if (Stop)
-    OS << "  stop [label=\"STOP\", shape=box];\n";
-  if (Break)
-    OS << "  break [label=\"BREAK\", shape=box];\n";
-  if (Goal)
-    OS << "  goal [label=\"GOAL\", shape=box];\n";
-  if (Residual)
+  for (StringRef Box : {"stop", "break", "goal"})
+    if (Targets.count(Box))
+      OS << "  " << Box << " [label=\"" << Box.upper() << "\", shape=box];\n";
+  if (Targets.count("residual"))
     OS << "  residual [label=\"residual\", style=dashed];\n";
   if (A.Initial < A.States.size())
     OS << "  start -> s" << A.Initial << ";\n";

@@ -12,8 +12,6 @@
 
 namespace transver {
 
-void printTrigger(llvm::raw_ostream &OS, const Trigger &T);
-void printTypeTest(llvm::raw_ostream &OS, const TypeTest &T);
 /// Prints the part of a transition before the arrow.
 void printHead(llvm::raw_ostream &OS, const Transition &T);
 void printAction(llvm::raw_ostream &OS, const Action &A);
@@ -22,9 +20,6 @@ std::string transitionLabel(const Transition &T);
 /// Returns the keyword that denotes \p Where in a state's AT clause, such as
 /// `LOOP_HEAD`.
 llvm::StringRef nameOf(At Where);
-/// Returns a name, distinct from those of the states of \p A, to print as the
-/// target of a GOTO to an undefined state (ResidualState).
-std::string residualName(const Automaton &A);
 
 } // namespace transver
 

@@ -11,29 +11,11 @@ namespace transver {
 
 namespace {
 
-SourceMgr::DiagKind kindOf(AutomatonDiagnostic::Level L) {
-  switch (L) {
-  case AutomatonDiagnostic::Level::Error:
-    return SourceMgr::DK_Error;
-  case AutomatonDiagnostic::Level::Warning:
-    return SourceMgr::DK_Warning;
-  case AutomatonDiagnostic::Level::Note:
-    break;
-  }
-  return SourceMgr::DK_Note;
-}
-
-StringRef nameOf(AutomatonDiagnostic::Level L) {
-  switch (L) {
-  case AutomatonDiagnostic::Level::Error:
-    return "error";
-  case AutomatonDiagnostic::Level::Warning:
-    return "warning";
-  case AutomatonDiagnostic::Level::Note:
-    break;
-  }
-  return "note";
-}
+/// Indexed by AutomatonDiagnostic::Level.
+constexpr std::pair<SourceMgr::DiagKind, StringRef> Levels[] = {
+    {SourceMgr::DK_Error, "error"},
+    {SourceMgr::DK_Warning, "warning"},
+    {SourceMgr::DK_Note, "note"}};
 
 /// Whether the line at Offset can be shown: a binary file would garble a
 /// terminal.
@@ -64,18 +46,18 @@ void showDiagnostics(raw_ostream &OS, const SourceText &Text,
                                    std::min(Offset, Buffer.size()));
     };
     SMRange Range(At(D.Range.Begin), At(D.Range.End));
+    const auto &[Kind, Word] = Levels[unsigned(D.L)];
     if (!isShowable(Buffer, D.Range.Begin)) {
       auto Place = SM.getLineAndColumn(Range.Start, D.Range.Buffer + 1);
       OS << Text.Buffers[D.Range.Buffer]->getBufferIdentifier() << ':'
-         << Place.first << ':' << Place.second << ": " << nameOf(D.L) << ": "
+         << Place.first << ':' << Place.second << ": " << Word << ": "
          << D.Message << '\n';
       continue;
     }
     SmallVector<SMFixIt, 1> FixIts;
     if (!D.FixIt.empty())
       FixIts.emplace_back(Range, D.FixIt);
-    SM.PrintMessage(OS, Range.Start, kindOf(D.L), D.Message, Range, FixIts,
-                    Color);
+    SM.PrintMessage(OS, Range.Start, Kind, D.Message, Range, FixIts, Color);
   }
 }
 
