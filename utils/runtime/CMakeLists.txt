@@ -59,7 +59,8 @@ endif()
 # Runs generated harnesses under libFuzzer. It replaces malloc(), so it is linked as a whole. It reads the registers of
 # a faulting thread, which depends on the processor.
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|aarch64")
-  add_library(transver_supervisor STATIC fuzz/library/worker.c ${FUZZER_CORE})
+  file(GLOB LIBRARY_FUZZER CONFIGURE_DEPENDS fuzz/library/*.c)
+  add_library(transver_supervisor STATIC ${LIBRARY_FUZZER} ${FUZZER_CORE})
   target_compile_options(transver_supervisor PRIVATE -O2 -fno-builtin -fno-omit-frame-pointer -U_FORTIFY_SOURCE)
   set_target_properties(transver_supervisor PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
   install(TARGETS transver_supervisor ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})

@@ -14,8 +14,6 @@
 #define TV_ON_LEAVE() ((void)0)
 #define TV_TEMPORARY_FILE tmpfile
 #define TV_MAY_RUN(step) 1
-#define TV_NEXT_VARIANT(sequence) 0
-#define TV_MAY_BE_SLOW() (tv_random(32) == 0)
 #endif
 
 enum { TV_MAX_BLOCKS = 1 << 18, TV_MAX_BLOCK_SIZE = 32 << 20, TV_MAX_HEAP_SIZE = 256 << 20 };
@@ -31,10 +29,7 @@ static struct tv_block {
 static unsigned tv_block_count, tv_tree, tv_epoch;
 static size_t tv_heap_size;
 
-/* The allocation that fails is the COUNT-th of a call. If SITE is not 0, only those count that come
- * from the SITE-th place that allocates. So a rare allocation can fail after thousands of others.
- */
-#define TV_FAILURE(site, count) ((site) << 8 | (count))
+/* The allocation that fails in the current call (TV_FAILURE). */
 static struct {
   unsigned site, remaining, site_count;
   uintptr_t sites[255];

@@ -2,16 +2,23 @@
 /* A structure-aware mutator for libFuzzer. It edits the sequence of calls, as Hopper does (Chen et
  * al., CCS 2023), and leaves the contents of each argument to libFuzzer's own mutations and
  * comparison tracing. */
-#include "harness-objects.h"
+#include "harness-input.h"
+
+/* Hooks for the supervisor of `transver check`. */
+#ifndef TV_SUPERVISED
+#define TV_SHARED static
+#define TV_NEXT_VARIANT(sequence) 0
+#define TV_MAY_BE_SLOW() (tv_random(32) == 0)
+#endif
 
 __attribute__((weak)) size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t capacity);
 
-enum { TV_MANY_COPIES = 300000, TV_MODERATE_COPIES = 5000, TV_SHORT_PUMP = 128 };
+enum { TV_MODERATE_COPIES = 5000, TV_SHORT_PUMP = 128 };
 
 static uint64_t tv_random_state;
-static int tv_keeps_calls; /* Only the arguments are mutated. */
+TV_SHARED int tv_keeps_calls; /* Only the arguments are mutated. */
 
-static unsigned tv_random(size_t bound) {
+TV_SHARED unsigned tv_random(size_t bound) {
   tv_random_state = tv_random_state * 6364136223846793005u + 1442695040888963407u;
   return (tv_random_state >> 33) % bound;
 }
@@ -42,13 +49,13 @@ static uint64_t tv_mutate_number(uint64_t number) {
 }
 
 /* Returns a value near an end of the signed or unsigned range of an integer of that size. */
-static uint64_t tv_boundary(unsigned bytes) {
+TV_SHARED uint64_t tv_boundary(unsigned bytes) {
   const uint64_t distance = tv_random(2) * tv_random(16);
   return (tv_random(3) ? 0 : (uint64_t)1 << (8 * bytes - 1)) +
          (tv_random(2) ? distance : ~distance);
 }
 
-static void tv_store_integer(uint8_t *at, uint64_t value, unsigned bytes, int is_big_endian) {
+TV_SHARED void tv_store_integer(uint8_t *at, uint64_t value, unsigned bytes, int is_big_endian) {
   tv_write_number(at, is_big_endian ? __builtin_bswap64(value) >> (64 - 8 * bytes) : value, bytes);
 }
 
@@ -69,7 +76,7 @@ static void tv_mutate_pump(struct tv_field *field) {
 
 /* Returns a random field of one of the KINDS, or NULL. It is rarely a command line, which most
  * mutations make invalid. */
-static struct tv_field *tv_pick_field(struct tv_sequence *sequence, const char kinds[2]) {
+TV_SHARED struct tv_field *tv_pick_field(struct tv_sequence *sequence, const char kinds[2]) {
   struct tv_field *field = NULL;
   unsigned count = 0;
   for (struct tv_call *call = sequence->calls; call < sequence->calls + sequence->count; call++)
@@ -103,7 +110,7 @@ static void tv_unpack(struct tv_field *field, uint8_t out[TV_MAX_DATA]) {
                                              : i - extra];
 }
 
-static int tv_is_binary(struct tv_field field) {
+TV_SHARED int tv_is_binary(struct tv_field field) {
   return field.size > 16 && memchr(field.data, 0, field.size);
 }
 
@@ -152,7 +159,7 @@ static int tv_mutate_data(struct tv_sequence *sequence) {
   return 1;
 }
 
-static int tv_insert_call(struct tv_sequence *sequence, unsigned at, struct tv_call call) {
+TV_SHARED int tv_insert_call(struct tv_sequence *sequence, unsigned at, struct tv_call call) {
   if (sequence->count == TV_MAX_CALLS)
     return 0;
   memmove(&sequence->calls[at + 1], &sequence->calls[at], (sequence->count++ - at) * sizeof call);
@@ -160,7 +167,7 @@ static int tv_insert_call(struct tv_sequence *sequence, unsigned at, struct tv_c
   return 1;
 }
 
-static void tv_remove_call(struct tv_sequence *sequence, unsigned at) {
+TV_SHARED void tv_remove_call(struct tv_sequence *sequence, unsigned at) {
   memmove(&sequence->calls[at], &sequence->calls[at + 1],
           (--sequence->count - at) * sizeof *sequence->calls);
 }
@@ -223,7 +230,7 @@ static int tv_data_index(const struct tv_step *step) {
 
 /* Passes the data of CALL to a random step with the same kind of result. Wrappers of one parser
  * share their coverage, but only one of them may accept unterminated input. */
-static int tv_switch_reader(struct tv_call *call) {
+TV_SHARED int tv_switch_reader(struct tv_call *call) {
   const struct tv_step *picked = call->step;
   unsigned count = 0;
   if (tv_data_index(call->step) < 0 || call->step->flags & TV_PROGRAM)
@@ -241,7 +248,7 @@ static int tv_switch_reader(struct tv_call *call) {
   return 1;
 }
 
-static int tv_is_repeatable(const struct tv_step *step) {
+TV_SHARED int tv_is_repeatable(const struct tv_step *step) {
   return step->flags & TV_UPDATES || (step->flags & TV_STATEFUL && !step->produces);
 }
 
@@ -270,7 +277,7 @@ static int tv_add_step(struct tv_sequence *sequence, int restarts) {
 
 /* Appends a reset of the object that the call AT uses, and that call again. What the reset leaves
  * behind takes no branch of its own, so coverage would not lead there one call at a time. */
-static int tv_reuse_object(struct tv_sequence *sequence, unsigned at) {
+TV_SHARED int tv_reuse_object(struct tv_sequence *sequence, unsigned at) {
   const struct tv_call call = sequence->calls[at];
   const struct tv_step *reset = NULL;
   unsigned count = 0;
@@ -331,6 +338,11 @@ static int tv_mutate_once(struct tv_sequence *sequence) {
   return 1;
 }
 
+TV_SHARED void tv_mutate(struct tv_sequence *sequence) {
+  for (int attempts = 100; attempts && !tv_mutate_once(sequence);)
+    attempts--;
+}
+
 static struct tv_sequence *tv_begin_mutation(const uint8_t *data, size_t size, unsigned seed) {
   static struct tv_sequence sequence;
   tv_random_state = tv_random_state * 31 + seed;
@@ -352,8 +364,8 @@ static struct tv_sequence *tv_begin_mutation(const uint8_t *data, size_t size, u
 size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t capacity, unsigned seed) {
   static uint8_t encoded[2 * TV_MAX_DATA];
   struct tv_sequence *sequence = tv_begin_mutation(data, size, seed);
-  for (int attempts = TV_NEXT_VARIANT(sequence) ? 0 : 100; attempts && !tv_mutate_once(sequence);)
-    attempts--;
+  if (!TV_NEXT_VARIANT(sequence))
+    tv_mutate(sequence);
   size = tv_encode(sequence, encoded, capacity < sizeof encoded ? capacity : sizeof encoded);
   memcpy(data, encoded, size);
   return size;
@@ -376,7 +388,7 @@ static void tv_splice(struct tv_field *to, struct tv_field from) {
 }
 
 /* Adds data or calls of OTHER to SEQUENCE. Returns 0 if they have nothing in common. */
-static int tv_cross_over(struct tv_sequence *sequence, struct tv_sequence *other) {
+TV_SHARED int tv_cross_over(struct tv_sequence *sequence, struct tv_sequence *other) {
   struct tv_field *to = tv_pick_field(sequence, "d"), *from = tv_pick_field(other, "d");
   if (to && from && tv_random(tv_keeps_calls ? 3 : 2))
     return tv_splice(to, *from), 1;

@@ -1,15 +1,173 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The library's objects, and the rules that keep a sequence of calls legal.
+/* The values that steps draw, the library's objects, and the rules that keep a sequence legal.
  *
  * Declarations do not say who owns an object, so the harness looks at the heap after each call:
  *
  *   - A result that is reachable from an argument is *borrowed* from it. It is never destroyed, and
- * it becomes invalid when its owner is modified.
+ *     it becomes invalid when its owner is modified.
  *   - If two objects share memory, one *holds* the other, as a container holds an item or an
- * iterator its container. A held object is not modified, stored or destroyed while its holder
- * lives.
+ *     iterator its container. A held object is not modified, stored or destroyed while its holder
+ *     lives.
  *   - An object whose memory has been freed is gone. */
+#include "harness-heap.h"
 #include "harness-input.h"
+
+/*--- Values ---*/
+
+static const struct tv_call *tv_current;
+static unsigned tv_fields_drawn;
+static unsigned tv_variation;
+static size_t tv_latest_count, tv_pumped_size;
+static FILE *tv_files[64];
+static unsigned tv_file_count;
+static int tv_is_unavailable; /* The current step lacks an argument. */
+
+static struct tv_field tv_next_field(void) {
+  static const struct tv_field none = {0, NULL, 0};
+  return tv_current->step->fields[tv_fields_drawn] ? tv_current->fields[tv_fields_drawn++] : none;
+}
+
+static int64_t tv_drawn(int64_t value) {
+  TV_TRACE("integer %lld", (long long)value);
+  return value;
+}
+
+int64_t tv_integer(int64_t least, int64_t most) {
+  const uint64_t number = tv_next_field().number + tv_variation, span = (uint64_t)most - least + 1;
+  return tv_drawn(span ? least + (number - least) % span : number);
+}
+
+uint64_t tv_size(uint64_t most) {
+  const uint64_t size = tv_next_field().number & most;
+  return tv_drawn(size < 1u << 28 ? size % (TV_PADDING + 1) : size);
+}
+
+uint64_t tv_flags(uint64_t mask) { return tv_drawn(tv_next_field().number & mask); }
+
+size_t tv_count(void) { return tv_drawn(tv_latest_count); }
+
+double tv_real(void) {
+  union {
+    uint64_t bits;
+    double real;
+  } value = {tv_next_field().number};
+  if ((int64_t)value.bits == (int32_t)value.bits || !__builtin_isfinite(value.real))
+    value.real = (int32_t)value.bits / 4.0;
+  TV_TRACE("real %.17g", value.real);
+  return value.real;
+}
+
+static int tv_selects_null(struct tv_field field, int flags) {
+  if (!(flags & TV_NULLABLE) || (uint8_t)field.number != TV_USE_NULL)
+    return 0;
+  TV_TRACE("null");
+  tv_latest_count = 0;
+  return 1;
+}
+
+static uint8_t *tv_buffer(size_t size, int flags) {
+  /* Sanitizers allow access to one byte of an empty allocation, so an empty buffer is the end of a
+   * block. */
+  const size_t offset = size ? 0 : 16;
+  uint8_t *buffer = tv_track(TV_NEXT(calloc)(1, offset + size), offset + size, TV_BY_HARNESS, 0);
+  tv_blocks[tv_block_count].is_data = 1;
+  tv_blocks[tv_block_count].is_guessed = (flags & TV_GUESSED) != 0;
+  TV_TRACE("buffer %zu", size);
+  return buffer + offset;
+}
+
+/* Returns a buffer with the pumped data of FIELD, followed by PADDING zero bytes. */
+static void *tv_expand(struct tv_field field, size_t element_size, size_t padding, int flags) {
+  size_t start = TV_PUMP_START(field.number), length = TV_PUMP_LENGTH(field.number);
+  size_t copies = TV_PUMP_COPIES(field.number);
+  field.size -= field.size % element_size;
+  if (!length || length % element_size || start + length > field.size ||
+      copies > (TV_MAX_PUMPED - tv_pumped_size) / length)
+    start = length = copies = 0;
+  const size_t extra = length * copies;
+  uint8_t *buffer = tv_buffer(field.size + extra + padding, flags);
+  tv_pumped_size += extra;
+  tv_latest_count = (field.size + extra) / element_size;
+  if (!field.size)
+    return buffer;
+  memcpy(buffer, field.data, field.size);
+  if (tv_variation && buffer[0])
+    buffer[0] = 1 + (buffer[0] - 1 + tv_variation) % 255;
+  TV_TRACE("data %zu %zu %zu %s", start, length, copies, hex(buffer, field.size));
+  if (extra)
+    memmove(buffer + start + extra, buffer + start, field.size - start);
+  for (size_t i = start + length; i < start + extra; i++)
+    buffer[i] = buffer[i - length];
+  return buffer;
+}
+
+static void *tv_data(struct tv_field field, size_t element_size, int flags) {
+  if (tv_selects_null(field, flags))
+    return NULL;
+  const size_t padding = flags & TV_GUESSED ? TV_PADDING : flags & TV_TERMINATED ? element_size : 0;
+  return tv_expand(field, element_size, padding, flags);
+}
+
+void *tv_input(size_t element_size, int flags) {
+  return tv_data(tv_next_field(), element_size, flags);
+}
+
+void *tv_string_or(const void *member, int flags) {
+  struct tv_field field = tv_next_field();
+  const struct tv_block *b =
+      &tv_blocks[(uint8_t)field.number == TV_USE_ALIAS ? tv_block_at((uintptr_t)member) : 0];
+  if (member && b->begin == (uintptr_t)member && memchr(member, 0, b->size)) {
+    TV_TRACE("alias");
+    return (void *)member;
+  }
+  if (field.size)
+    field.size = strnlen((const char *)field.data, field.size);
+  return tv_data(field, 1, flags | TV_TERMINATED);
+}
+
+void *tv_string(int flags) { return tv_string_or(NULL, flags); }
+
+void *tv_element(void) {
+  const uint8_t key = 1 + (tv_next_field().number + 'a' - 1) % 255;
+  return tv_expand((struct tv_field){0, &key, 1}, 1, 63, TV_GUESSED);
+}
+
+void *tv_output(size_t element_size, int flags) {
+  const struct tv_field field = tv_next_field();
+  if (tv_selects_null(field, flags))
+    return NULL;
+  tv_latest_count = field.number % 1024 ? field.number % 1024 : element_size > 4 ? 32 : 256;
+  return tv_buffer(tv_latest_count * element_size, flags);
+}
+
+void *tv_zeroed(size_t size, int flags) {
+  return flags & TV_NULLABLE && tv_selects_null(tv_next_field(), flags) ? NULL
+                                                                        : tv_buffer(size, flags);
+}
+
+FILE *tv_stream(int flags) {
+  const void *data = tv_input(1, TV_TERMINATED);
+  FILE *file = tv_file_count < sizeof tv_files / sizeof *tv_files ? TV_TEMPORARY_FILE() : NULL;
+  tv_is_unavailable |= !file;
+  if (!file)
+    return NULL;
+  fwrite(data, 1, tv_latest_count, file);
+  rewind(file);
+  if (!(flags & TV_FREED))
+    tv_files[tv_file_count++] = file;
+  return file;
+}
+
+char *tv_path(void) {
+  static char paths[sizeof tv_files / sizeof *tv_files][32];
+  FILE *file = tv_stream(0);
+  if (!file)
+    return NULL;
+  snprintf(paths[tv_file_count - 1], sizeof *paths, "/proc/self/fd/%d", fileno(file));
+  return paths[tv_file_count - 1];
+}
+
+/*--- Objects ---*/
 
 enum { TV_MAX_OBJECTS = 128 };
 
@@ -228,11 +386,6 @@ static void tv_update_holders(void) {
 
 static int tv_has_global_pointers;
 
-/* A project's own entry points are not written for failing allocations. */
-static int tv_may_fail(const struct tv_step *step) {
-  return tv_allocations_fail && !(step->flags & TV_ENTRY);
-}
-
 static void tv_run_call(const struct tv_call *call) {
   tv_current = call;
   tv_failure.remaining = tv_may_fail(call->step) ? call->failing_allocation & 0xff : 0;
@@ -302,10 +455,10 @@ static void tv_end_execution(void) {
   tv_forget_blocks();
 }
 
+#ifndef TV_SUPERVISED
 /* libFuzzer 14 gives up if no seed has any coverage. */
 __attribute__((section("__libfuzzer_extra_counters"), used)) static volatile uint64_t tv_has_run;
 
-#ifndef TV_SUPERVISED
 __attribute__((weak)) void __lsan_ignore_object(const void *);
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {

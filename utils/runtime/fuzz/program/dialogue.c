@@ -14,14 +14,14 @@
 
 /* Appends a character, preferably one that the program mentions. */
 static void put_character(struct piece *out) {
-  for (unsigned tries = tv_below(4) ? tv_fuzzed.word_count : 0; tries; tries--) {
+  for (unsigned tries = tv_random(4) ? tv_fuzzed.word_count : 0; tries; tries--) {
     const char *word = tv_any_word();
     if (isgraph((unsigned char)word[0]) && !word[1]) {
       tv_put(out, word, 1);
       return;
     }
   }
-  tv_put(out, (char[]){(char)("aA1"[tv_below(3)] + tv_below(9))}, 1);
+  tv_put(out, (char[]){(char)("aA1"[tv_random(3)] + tv_random(9))}, 1);
 }
 
 /* Appends an answer for the scanf() format FORMAT that the program is likely to accept. */
@@ -37,12 +37,12 @@ static void put_plausible(struct piece *out, const char *format) {
       return;
     }
     format = conversion;
-    if (*format == 'c' || (*format == 's' && tv_below(2)))
+    if (*format == 'c' || (*format == 's' && tv_random(2)))
       put_character(out);
     else if (*format == 's')
       tv_put_formatted(out, "%s");
     else
-      tv_put_value(out, tv_below(2) ? 1 + tv_below(4) : tv_below(12));
+      tv_put_value(out, tv_random(2) ? 1 + tv_random(4) : tv_random(12));
     if (*format != 'c' && format[1] == '%' && format[2] != 'c')
       tv_put(out, " ", 1);
   }
@@ -62,10 +62,10 @@ static void answer(const char *format) {
   if (position != size)
     return;
   if (!format)
-    format = tv_below(2) ? "%d" : "%s";
+    format = tv_random(2) ? "%d" : "%s";
   struct piece out = {"", 0};
   /* An unusual answer may end the dialogue, so they become likelier towards its end. */
-  (tv_below(1 + tv_shared->answers_left--) ? put_plausible : tv_put_formatted)(&out, format);
+  (tv_random(1 + tv_shared->answers_left--) ? put_plausible : tv_put_formatted)(&out, format);
   tv_put(&out, "\n", 1);
   mark_initialized(&out, sizeof out);
   tv_replace_text(&tv_fields.text, (unsigned)size, 0, out.text, out.size);
@@ -104,12 +104,12 @@ void tv_continue_dialogue(struct fields *f) {
     return;
   /* Often continue from an earlier line, since the later ones may be malformed. */
   unsigned size;
-  if (tv_below(4) == 0)
+  if (tv_random(4) == 0)
     f->text.size = 0;
-  else if (tv_below(2))
+  else if (tv_random(2))
     tv_choose_range(&f->text, 1, &f->text.size, &size);
   const uint64_t limit = tv_next_comparison_limit();
-  tv_shared->answers_left = 1 + tv_below(2u << tv_below(10));
+  tv_shared->answers_left = 1 + tv_random(2u << tv_random(10));
   tv_execute_input(tv_shared->data, tv_pack_fields(f, tv_shared->data, sizeof tv_shared->data),
                    limit);
   tv_shared->answers_left = 0;

@@ -6,9 +6,7 @@
 #include "program.h"
 #include "progress.h"
 #include "values.h"
-#include <signal.h>
 #include <stdlib.h>
-#include <sys/time.h>
 #include <unistd.h>
 
 #pragma weak __transver_hang_settings
@@ -18,16 +16,10 @@ struct execution tv_execution;
 
 /*===-- Limits -------------------------------------------------------------===*/
 
-static void set_timer(int which, long milliseconds) {
-  const struct itimerval limit = {{0, 0}, {milliseconds / 1000, milliseconds % 1000 * 1000}};
-  mark_initialized(&limit, sizeof limit);
-  setitimer(which, &limit, 0);
-}
-
 void tv_start_watchdog(void) {
   enum { WATCHDOG_MILLISECONDS = 5000 };
-  set_timer(ITIMER_PROF, 0);
-  set_timer(ITIMER_REAL, WATCHDOG_MILLISECONDS);
+  tv_set_timer(ITIMER_PROF, 0, 0);
+  tv_set_timer(ITIMER_REAL, WATCHDOG_MILLISECONDS, 0);
 }
 
 static long allowed_milliseconds(void) {
@@ -48,11 +40,11 @@ static int start_hang_check(void) {
   enum { CHECK_MILLISECONDS = 200 };
   if (!tv_fuzzed.finds_hangs || tv_execution.hang_check_start ||
       (tv_execution.is_persistent &&
-       tv_shared->hang_check_time > CHECK_MILLISECONDS * (5 + time(0) - tv_shared->begun)))
+       tv_shared->hang_check_time / 1000 > CHECK_MILLISECONDS * (5 + time(0) - tv_shared->begun)))
     return 0;
-  set_timer(ITIMER_PROF, CHECK_MILLISECONDS);
-  set_timer(ITIMER_REAL, 50 * CHECK_MILLISECONDS);
-  tv_execution.hang_check_start = tv_clock_milliseconds();
+  tv_set_timer(ITIMER_PROF, CHECK_MILLISECONDS, 0);
+  tv_set_timer(ITIMER_REAL, 50 * CHECK_MILLISECONDS, 0);
+  tv_execution.hang_check_start = tv_microseconds();
   tv_comparison_limit = UINT64_MAX;
   *tv_fuzzed.are_released = 1;
   __transver_hang_settings.is_paused = 0;
@@ -63,7 +55,7 @@ __attribute__((constructor(101))) static void end_hang_check(void) {
   if (!tv_fuzzed.finds_hangs)
     return;
   if (tv_execution.hang_check_start)
-    tv_shared->hang_check_time += tv_clock_milliseconds() - tv_execution.hang_check_start;
+    tv_shared->hang_check_time += tv_microseconds() - tv_execution.hang_check_start;
   tv_execution.hang_check_start = *tv_fuzzed.are_released = 0;
   __transver_hang_settings.is_paused = __transver_hang_settings.is_test = 1;
 }
@@ -111,7 +103,7 @@ static void __transver_end_by_signal(int signal, siginfo_t *info, void *context)
   if (signal == SIGPROF && tv_execution.has_allocated && !tv_execution.is_overdue) {
     tv_shared->timeouts++;
     tv_execution.is_overdue = 1;
-    set_timer(ITIMER_PROF, 4);
+    tv_set_timer(ITIMER_PROF, 4, 0);
     return;
   }
   if (tv_fuzzed.has_sanitizer)
@@ -129,19 +121,11 @@ static void handle_signals(void) {
   if (are_handled && !tv_fuzzed.may_handle_signals)
     return;
   are_handled = 1;
-  /* The handler needs its own stack in case of a stack overflow. AddressSanitizer requires it to be
-   * aligned. */
-  static char memory[1 << 16] __attribute__((aligned(16)));
-  static const stack_t stack = {.ss_sp = memory, .ss_size = sizeof memory};
-  static const struct sigaction by = {.sa_sigaction = __transver_end_by_signal,
-                                      .sa_flags = SA_ONSTACK | SA_SIGINFO | SA_NODEFER};
   /* Only the common fatal signals, because this may run for every execution. */
-  static const int ends[] = {SIGHUP,  SIGINT,  SIGQUIT, SIGILL,    SIGABRT,
-                             SIGBUS,  SIGFPE,  SIGUSR1, SIGSEGV,   SIGUSR2,
-                             SIGPIPE, SIGALRM, SIGTERM, SIGVTALRM, SIGPROF};
-  sigaltstack(&stack, 0);
-  for (unsigned i = 0; i < sizeof ends / sizeof *ends; i++)
-    sigaction(ends[i], &by, 0);
+  static const int ends[] = {SIGHUP,  SIGINT,    SIGQUIT, SIGILL,  SIGABRT, SIGBUS,
+                             SIGFPE,  SIGUSR1,   SIGSEGV, SIGUSR2, SIGPIPE, SIGALRM,
+                             SIGTERM, SIGVTALRM, SIGPROF, 0};
+  tv_catch_signals(ends, __transver_end_by_signal);
 }
 
 /*===-- Starting and ending ------------------------------------------------===*/
@@ -166,8 +150,8 @@ void tv_start_execution(void) {
     tv_begin_values(tv_shared->data, tv_shared->size);
   }
   handle_signals();
-  set_timer(ITIMER_PROF, allowed_milliseconds());
-  set_timer(ITIMER_REAL, 10 * allowed_milliseconds());
+  tv_set_timer(ITIMER_PROF, allowed_milliseconds(), 0);
+  tv_set_timer(ITIMER_REAL, 10 * allowed_milliseconds(), 0);
   atexit(tv_abandon_execution);
   tv_execution.stack_begin = __builtin_frame_address(0);
   if (tv_shared->is_endless)

@@ -20,7 +20,7 @@ extern struct execution {
   int is_persistent; /* It runs in libFuzzer's process, and ends with a jump to `end`. */
   sigjmp_buf end;
   char *stack_begin;
-  long long hang_check_start; /* in milliseconds; 0 if the hang detector is not examining it */
+  long long hang_check_start; /* in microseconds; 0 if the hang detector is not examining it */
   volatile int has_allocated; /* from a sanitizer's heap */
   volatile int is_overdue; /* It ends after its next allocation. */
 } tv_execution RESERVED(execution);

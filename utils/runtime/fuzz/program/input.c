@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "input.h"
-#include "progress.h"
+#include "../core/shrink.h"
+#include "../core/signals.h"
 #include <ctype.h>
 #include <string.h>
 
@@ -72,17 +73,41 @@ void tv_remove_argument(struct fields *f, unsigned at) {
   f->arguments--;
 }
 
+/*===-- Minimizing ---------------------------------------------------------===*/
+
+static struct fields best, other;
+static struct {
+  int (*fails)(const unsigned char *, size_t);
+  unsigned executions_left;
+  int64_t deadline;
+} minimizer;
+
+static int keeps_other(void) {
+  static unsigned char packed[MAX_PACKED];
+  const size_t size = tv_pack_fields(&other, packed, sizeof packed);
+  minimizer.executions_left--;
+  if (!size || !minimizer.fails(packed, size))
+    return 0;
+  best = other;
+  return 1;
+}
+
+/* Applies CHANGE to `other`, a copy of the best input. Yields true if that has become the best. */
+#define TRY(change)                                                        \
+  (minimizer.executions_left && tv_microseconds() <= minimizer.deadline && \
+   (other = best, (change), keeps_other()))
+
+/* FIELD belongs to `other`. */
+static int remove_text(void *field, size_t at, size_t count) {
+  return TRY(tv_replace_text(field, at, count, "", 0));
+}
+
 void tv_minimize_fields(const unsigned char *data, size_t size, long milliseconds,
                         int (*fails)(const unsigned char *, size_t)) {
-  static struct fields best, other;
-  static unsigned char packed[MAX_PACKED];
-  unsigned left = 600;
-  const long long end = tv_clock_milliseconds() + milliseconds;
+  minimizer.fails = fails;
+  minimizer.executions_left = 600;
+  minimizer.deadline = tv_microseconds() + 1000 * milliseconds;
   tv_unpack_fields(&best, data, size);
-#define TRY(change)                                                                 \
-  (left && tv_clock_milliseconds() <= end && (other = best, (change), --left) &&    \
-   (size = tv_pack_fields(&other, packed, sizeof packed)) && fails(packed, size) && \
-   (best = other, 1))
   for (unsigned i = best.arguments; i-- > 0;)
     (void)TRY(tv_remove_argument(&other, i));
   while (best.variables && TRY(other.variables--))
@@ -92,17 +117,10 @@ void tv_minimize_fields(const unsigned char *data, size_t size, long millisecond
   for (unsigned i = 0; i <= best.arguments + best.variables; i++) {
     struct field *from = i ? &best.strings[i - 1] : &best.text;
     struct field *to = i ? &other.strings[i - 1] : &other.text;
-    for (unsigned step = from->size; step; step /= 2)
-      for (unsigned at = 0; at < from->size;) {
-        unsigned length = from->size - at < step ? from->size - at : step;
-        if (!TRY(tv_replace_text(to, at, length, "", 0)))
-          at += step;
-        if (!left)
-          break;
-      }
+    if (from->size && !remove_text(to, 0, from->size))
+      tv_shrink_data(from->text, from->size, remove_text, to);
     for (unsigned at = 0; at < from->size; at++)
       if (!isprint((unsigned char)from->text[at]) && from->text[at] != '\n')
         (void)TRY(to->text[at] = 'a');
   }
-#undef TRY
 }

@@ -26,7 +26,7 @@ static void learn_line(const struct field *field) {
   unsigned at, size, count = 0;
   for (unsigned i = 0; i < field->size; i++)
     count += field->text[i] == '\n';
-  if (count > 2 && tv_below(count) > 1)
+  if (count > 2 && tv_random(count) > 1)
     return; /* prefer lines of short inputs, which more likely caused the new coverage */
   tv_choose_range(field, 1, &at, &size);
   size -= size && field->text[at + size - 1] == '\n';
@@ -35,7 +35,7 @@ static void learn_line(const struct field *field) {
   for (unsigned i = 0; i < line_count; i++)
     if (lines[i].size == size && memcmp(lines[i].text, field->text + at, size) == 0)
       return;
-  struct line *into = &lines[line_count < 256 ? line_count++ : tv_below(256)];
+  struct line *into = &lines[line_count < 256 ? line_count++ : tv_random(256)];
   into->size = size;
   memcpy(into->text, field->text + at, size);
 }
@@ -43,7 +43,7 @@ static void learn_line(const struct field *field) {
 /* Inserts some of the lines collected from the corpus into FIELD: in place of its text, before one
  * of its lines, or at its end. */
 static void add_lines(struct field *field) {
-  const unsigned how = tv_below(4);
+  const unsigned how = tv_random(4);
   unsigned at = how ? field->size : 0, size;
   if (how == 0)
     field->size = 0;
@@ -51,8 +51,8 @@ static void add_lines(struct field *field) {
     tv_choose_range(field, 1, &at, &size);
   else if (at && field->text[at - 1] != '\n')
     tv_replace_text(field, at++, 0, "\n", 1);
-  for (unsigned count = 1 + tv_below(how ? 4 : 12); count && at <= field->size; count--) {
-    const struct line *line = &lines[tv_below(line_count)];
+  for (unsigned count = 1 + tv_random(how ? 4 : 12); count && at <= field->size; count--) {
+    const struct line *line = &lines[tv_random(line_count)];
     tv_replace_text(field, at, 0, "\n", 1);
     tv_replace_text(field, at, 0, line->text, line->size);
   }
@@ -77,60 +77,47 @@ static unsigned collect_comparisons(int of_texts) {
 static int satisfy_comparison(struct fields *f) {
   const unsigned strings = f->arguments + f->variables, count = collect_comparisons(1);
   for (unsigned tries = count ? 20 : 0; tries; tries--) {
-    const struct tv_comparison *c = compared[tv_below(count)];
+    const struct tv_comparison *c = compared[tv_random(count)];
     const struct tv_operand *pair = tv_shared->comparisons.texts[tv_place_of(c->code)];
-    const unsigned side = c->kind == TV_WITH_STRING ? tv_below(2) : 0;
+    const unsigned side = c->kind == TV_WITH_STRING ? tv_random(2) : 0;
     const struct tv_operand *seen = &pair[side], *wanted = &pair[!side];
-    const unsigned which = tv_below(strings + 1);
+    const unsigned which = tv_random(strings + 1);
     struct field *field = which < strings ? &f->strings[which] : &f->text;
-    const unsigned from = tv_below(field->size + 1);
-    const char *at = memmem(field->text + from, field->size - from, seen->bytes, seen->size);
-    if (!at)
-      at = memmem(field->text, field->size, seen->bytes, seen->size);
+    struct tv_substitution s = {.data = field->text, field->size, tv_random(field->size + 1)};
     /* An argument or a variable cannot contain a zero. */
-    if (!at || !seen->size || (which < strings && memchr(wanted->bytes, 0, wanted->size)))
+    if (!tv_substitute_text(&s, *seen, *wanted) ||
+        (which < strings && memchr(wanted->bytes, 0, wanted->size)))
       continue;
     struct piece out = {"", 0};
     char text[TV_MAX_OPERAND + 1] = "";
     memcpy(text, wanted->bytes, wanted->size);
     if (c->kind == TV_WANTS_SUFFIX)
-      tv_put(&out, at, seen->size);
+      tv_put(&out, field->text + s.at, s.old_size);
     if (c->kind == TV_WANTS_NUMBER)
       tv_put_number(&out);
     else if (c->kind == TV_WANTS_FORMAT)
       tv_put_formatted(&out, text);
     else
       tv_put(&out, text, wanted->size);
-    if (c->kind == TV_WANTS_SUFFIX && tv_below(2))
+    if (c->kind == TV_WANTS_SUFFIX && tv_random(2))
       tv_put_word(&out, &changed);
-    tv_replace_text(field, (unsigned)(at - field->text), seen->size, out.text, out.size);
+    tv_replace_text(field, s.at, s.old_size, out.text, out.size);
     return 1;
   }
   return 0;
 }
 
-/* Replaces the bytes of one operand of an integer comparison with those of the other. Returns
- * whether FIELD contains such an operand. */
+/* Replaces one operand of an integer comparison with the other. Returns whether
+ * FIELD contains such an operand. */
 static int satisfy_integer_comparison(struct field *field) {
   const unsigned count = collect_comparisons(0);
   for (unsigned tries = count < 256 ? count : 256; tries; tries--) {
-    const struct tv_comparison *c = compared[tv_below(count)];
-    const int is_sampled = tv_below(2);
-    uint64_t operands[] = {is_sampled ? c->sampled_seen : c->seen,
-                           is_sampled ? c->sampled_other : c->other};
-    const uint64_t *cases = tv_shared->comparisons.cases[tv_place_of(c->code)];
-    if (c->kind == TV_WITH_CASES && cases && cases[0])
-      operands[1] = cases[2 + tv_below(cases[0])];
-    if (operands[0] == operands[1])
-      continue;
-    const unsigned seen = c->kind == TV_WITH_VARIABLE ? tv_below(2) : 0,
-                   from = tv_below(2) ? 0 : tv_below(field->size + 1);
-    unsigned size = 1;
-    while (!tv_fits_in(operands[0], size) || !tv_fits_in(operands[1], size))
-      size *= 2;
-    char *at = memmem(field->text + from, field->size - from, &operands[seen], size);
-    if (at) {
-      memcpy(at, &operands[!seen], size);
+    const struct tv_comparison c =
+        tv_choose_operands(&tv_shared->comparisons, *compared[tv_random(count)]);
+    struct tv_substitution s = {
+        .data = field->text, field->size, tv_random(2) ? 0 : tv_random(field->size + 1)};
+    if (c.seen != c.other && tv_substitute_integer(&s, c.seen, c.other, 0)) {
+      tv_replace_text(field, s.at, s.old_size, (const char *)s.text.bytes, s.text.size);
       return 1;
     }
   }
@@ -143,13 +130,13 @@ static void pad_last_part(struct field *field) {
   const char *separator = memrchr(field->text, PART, field->size);
   const unsigned begin = separator ? (unsigned)(separator - field->text) + 1 : 0;
   const long long size =
-      tv_below(2) ? 64 << tv_below(8) : tv_fuzzed.numbers[tv_below(tv_fuzzed.constant_count)];
+      tv_random(2) ? 64 << tv_random(8) : tv_fuzzed.numbers[tv_random(tv_fuzzed.constant_count)];
   if (size < 2 || size + 0ull + begin + 2 >= MAX_TEXT)
     return;
-  const unsigned end = begin + (unsigned)size + deviations[tv_below(6)];
+  const unsigned end = begin + (unsigned)size + deviations[tv_random(6)];
   const unsigned period =
-      field->size > begin && tv_below(2) ? 1 + tv_below(field->size - begin) : 0;
-  const char filler = "a\0"[tv_below(2)];
+      field->size > begin && tv_random(2) ? 1 + tv_random(field->size - begin) : 0;
+  const char filler = "a\0"[tv_random(2)];
   for (; field->size < end; field->size++)
     field->text[field->size] = period ? field->text[field->size - period] : filler;
   field->text[field->size] = 0;
@@ -159,8 +146,8 @@ static void pad_last_part(struct field *field) {
 static void mutate_text(struct field *field, int is_long) {
   struct piece out = {"", 0};
   unsigned at, size;
-  tv_choose_range(field, (int)tv_below(2), &at, &size);
-  if (is_long && line_count && tv_below(5) == 0) {
+  tv_choose_range(field, (int)tv_random(2), &at, &size);
+  if (is_long && line_count && tv_random(5) == 0) {
     add_lines(field);
     return;
   }
@@ -168,7 +155,7 @@ static void mutate_text(struct field *field, int is_long) {
   static const char weighted[] = {
       BYTES,  REPLACE,      REPLACE,      INSERT,    DELETE, /* only if long: */
       REPEAT, DELETE_LINES, DELETE_LINES, ADD_WORDS, ADD_WORDS, ADD_WORDS};
-  switch (weighted[tv_below(is_long ? sizeof weighted : 5)]) {
+  switch (weighted[tv_random(is_long ? sizeof weighted : 5)]) {
   case BYTES:
     field->size = (unsigned)LLVMFuzzerMutate((uint8_t *)field->text, field->size,
                                              is_long ? MAX_TEXT - 1 : 200);
@@ -178,72 +165,72 @@ static void mutate_text(struct field *field, int is_long) {
     return;
   case REPLACE: /* possibly with an overlong word */
     /* Replace a number with a nearby one. */
-    if (size && isdigit((unsigned char)field->text[at]) && tv_below(2))
-      tv_put_value(&out, strtoll(field->text + at, 0, 10) % INT_MAX + tv_below(5) - 2);
-    else if (tv_below(6))
+    if (size && isdigit((unsigned char)field->text[at]) && tv_random(2))
+      tv_put_value(&out, strtoll(field->text + at, 0, 10) % INT_MAX + tv_random(5) - 2);
+    else if (tv_random(6))
       tv_put_word(&out, &changed);
     else
-      tv_put_run(&out, 1 + tv_below(tv_below(2) ? 40 : 255));
+      tv_put_run(&out, 1 + tv_random(tv_random(2) ? 40 : 255));
     tv_replace_text(field, at, size, out.text, out.size);
     return;
   case INSERT:
     tv_put_word(&out, &changed);
-    tv_replace_text(field, tv_below(2) ? at : at + size, 0, out.text, out.size);
+    tv_replace_text(field, tv_random(2) ? at : at + size, 0, out.text, out.size);
     return;
   case DELETE:
     tv_replace_text(field, at, size, "", 0);
     return;
   case REPEAT:
-    for (unsigned times = tv_below(4) ? 1 : 1 + tv_below(60); size && times; times--)
+    for (unsigned times = tv_random(4) ? 1 : 1 + tv_random(60); size && times; times--)
       tv_replace_text(field, at, 0, field->text + at, size);
     return;
   case DELETE_LINES: { /* shorter inputs make later mutations more effective */
-    const unsigned from = at, count = tv_below(field->size - at + 1);
+    const unsigned from = at, count = tv_random(field->size - at + 1);
     const char *end = memchr(field->text + from + count, '\n', field->size - from - count);
     tv_replace_text(field, from,
                     end ? (unsigned)(end - field->text) + 1 - from : field->size - from, "", 0);
     return;
   }
   case ADD_WORDS:
-    for (unsigned count = 1 + tv_below(3); count; count--) {
+    for (unsigned count = 1 + tv_random(3); count; count--) {
       tv_put_word(&out, &changed);
-      tv_put(&out, &" \n\n"[tv_below(3)], 1);
+      tv_put(&out, &" \n\n"[tv_random(3)], 1);
     }
-    tv_replace_text(field, tv_below(3) ? field->size : at, 0, out.text, out.size);
+    tv_replace_text(field, tv_random(3) ? field->size : at, 0, out.text, out.size);
   }
 }
 
 /* Mutates the values of a verification task. */
 static size_t mutate_values(unsigned char *data, size_t size, size_t capacity) {
   enum { MAX_CHOSEN = 8 };
-  if (size && tv_below(2))
+  if (size && tv_random(2))
     return LLVMFuzzerMutate(data, size, capacity);
   unsigned char chosen[MAX_CHOSEN];
-  const unsigned count = tv_below(MAX_CHOSEN), has_constants = tv_below(2);
-  const unsigned least = tv_below(2), range = 2 + tv_below(tv_below(4) ? 5 : SMALL_COUNT - 2);
+  const unsigned count = tv_random(MAX_CHOSEN), has_constants = tv_random(2);
+  const unsigned least = tv_random(2), range = 2 + tv_random(tv_random(4) ? 5 : SMALL_COUNT - 2);
   for (unsigned i = 0; i < count; i++)
     if (!has_constants)
-      chosen[i] = FIRST_SMALL + least + tv_below(range);
-    else if (tv_below(2)) /* a byte that is true as a Boolean */
-      chosen[i] = 1 + 8 * tv_below(24);
+      chosen[i] = FIRST_SMALL + least + tv_random(range);
+    else if (tv_random(2)) /* a byte that is true as a Boolean */
+      chosen[i] = 1 + 8 * tv_random(24);
     else
-      chosen[i] = size && tv_below(2) ? data[tv_below(size)] : tv_below(tv_fuzzed.number_count);
-  size = tv_below(size + 1);
-  for (unsigned more = 1u << tv_below(tv_below(4) ? 7 : 11); more-- && size < capacity;)
-    data[size++] = count ? chosen[tv_below(count)] : tv_below(256);
+      chosen[i] = size && tv_random(2) ? data[tv_random(size)] : tv_random(tv_fuzzed.number_count);
+  size = tv_random(size + 1);
+  for (unsigned more = 1u << tv_random(tv_random(4) ? 7 : 11); more-- && size < capacity;)
+    data[size++] = count ? chosen[tv_random(count)] : tv_random(256);
   return size;
 }
 
 /* Mutates the bytes that supply nondeterministic values. The byte 1 decodes to true, and usually
  * exactly one choice should be true. */
 static void mutate_choices(struct field *choices) {
-  unsigned kind = tv_below(4);
+  unsigned kind = tv_random(4);
   if (kind > 1) {
     choices->size =
         (unsigned)LLVMFuzzerMutate((uint8_t *)choices->text, choices->size, MAX_CHOICES);
     return;
   }
-  choices->size = 1 + tv_below(tv_below(2) ? 3 : 30);
+  choices->size = 1 + tv_random(tv_random(2) ? 3 : 30);
   memset(choices->text, (int)kind, choices->size);
   choices->text[choices->size - 1] = 1;
 }
@@ -262,16 +249,16 @@ static void add_argument(struct fields *f, const char *text, size_t size) {
 
 /* Generates a new command line of options, option arguments, words and numbers. */
 static void new_arguments(struct fields *f) {
-  unsigned argument_count = tv_below(6);
+  unsigned argument_count = tv_random(6);
   const char *options = 0;
-  for (unsigned i = 0, from = tv_below(tv_fuzzed.word_count); i < tv_fuzzed.word_count; i++)
+  for (unsigned i = 0, from = tv_random(tv_fuzzed.word_count); i < tv_fuzzed.word_count; i++)
     if (is_option_list(tv_fuzzed.words[(from + i) % tv_fuzzed.word_count]))
       options = tv_fuzzed.words[(from + i) % tv_fuzzed.word_count];
   f->variables = f->arguments = 0;
   while (f->arguments < argument_count) {
     struct piece out = {"", 0};
-    if (options && tv_below(2) == 0) {
-      const char *option = options + tv_below((unsigned)strlen(options));
+    if (options && tv_random(2) == 0) {
+      const char *option = options + tv_random((unsigned)strlen(options));
       while (*option == ':' && option > options)
         option--;
       char text[2] = {'-', *option};
@@ -279,7 +266,7 @@ static void new_arguments(struct fields *f) {
       if (option[1] != ':')
         continue;
     }
-    if (tv_below(2))
+    if (tv_random(2))
       tv_put_number(&out);
     else
       tv_put_word(&out, &changed);
@@ -288,46 +275,46 @@ static void new_arguments(struct fields *f) {
 }
 
 static void mutate(struct fields *f) {
-  if (tv_fuzzed.is_task && tv_below(4)) {
+  if (tv_fuzzed.is_task && tv_random(4)) {
     f->choices.size =
         (unsigned)mutate_values((unsigned char *)f->choices.text, f->choices.size, MAX_CHOICES);
     return;
   }
-  if (tv_shared->wants_choices && tv_below(3) == 0) {
+  if (tv_shared->wants_choices && tv_random(3) == 0) {
     mutate_choices(&f->choices);
     return;
   }
-  if (tv_below(3) == 0 && satisfy_comparison(f))
+  if (tv_random(3) == 0 && satisfy_comparison(f))
     return;
   unsigned strings = f->arguments + f->variables;
   /* Each mutation has the numbers up to the next one's. */
   enum { TEXT, STRING = 7, INSERT = 11, REMOVE = 13, MISSING, VARIABLE, NEW_ARGUMENTS, END = 18 };
-  unsigned which = tv_below(END);
+  unsigned which = tv_random(END);
   if (!tv_fuzzed.reads_arguments && which != MISSING && which != VARIABLE && which >= INSERT)
     which = TEXT;
   /* Other arguments would probably keep the program from reading its input. */
-  if (tv_shared->has_read && tv_below(4))
+  if (tv_shared->has_read && tv_random(4))
     which = TEXT;
   if (which == VARIABLE && !tv_shared->wants_variables)
     which = MISSING;
-  if (which < STRING && tv_shared->uses_files && tv_below(16) == 0) {
-    tv_replace_text(&f->text, tv_below(2) ? f->text.size : 0, 0, (char[]){PART}, 1);
+  if (which < STRING && tv_shared->uses_files && tv_random(16) == 0) {
+    tv_replace_text(&f->text, tv_random(2) ? f->text.size : 0, 0, (char[]){PART}, 1);
   } else if (which < STRING) {
     mutate_text(&f->text, 1);
   } else if (which < INSERT && strings) {
-    mutate_text(&f->strings[tv_below(strings)], 0);
+    mutate_text(&f->strings[tv_random(strings)], 0);
   } else if (which < REMOVE && f->arguments < MAX_STRINGS) {
-    unsigned at = tv_below(f->arguments + 1);
+    unsigned at = tv_random(f->arguments + 1);
     struct piece out = {"", 0};
     tv_put_word(&out, &changed);
     memmove(&f->strings[at + 1], &f->strings[at], (strings - at) * sizeof *f->strings);
     tv_set_field(&f->strings[at], out.text, out.size);
     f->arguments++;
   } else if (which == REMOVE && f->arguments) {
-    tv_remove_argument(f, tv_below(f->arguments));
+    tv_remove_argument(f, tv_random(f->arguments));
   } else if (which >= NEW_ARGUMENTS) {
     new_arguments(f);
-  } else if (which == MISSING && tv_below(4) == 0) {
+  } else if (which == MISSING && tv_random(4) == 0) {
     f->are_missing = !f->are_missing;
   } else if (which == VARIABLE && f->variables < MAX_VARIABLES) {
     struct piece out = {"", 0};
@@ -347,19 +334,19 @@ static size_t mutate_fields(unsigned char *data, size_t size, size_t max) {
     size_t limit = size < usual_limit ? usual_limit : size + 16;
     tv_unpack_fields(&changed, data, size);
     learn_line(&changed.text);
-    if (tv_shared->asks_questions && tv_below(DIALOGUE_PERIOD) == 0) {
+    if (tv_shared->asks_questions && tv_random(DIALOGUE_PERIOD) == 0) {
       tv_continue_dialogue(&changed);
       limit = max;
-    } else if ((tv_shared->has_read || tv_shared->uses_files) && tv_below(PADDING_PERIOD) == 0) {
+    } else if ((tv_shared->has_read || tv_shared->uses_files) && tv_random(PADDING_PERIOD) == 0) {
       pad_last_part(&changed.text);
       limit = max;
-    } else if (tv_below(8) || !satisfy_integer_comparison(&changed.text)) {
+    } else if (tv_random(8) || !satisfy_integer_comparison(&changed.text)) {
       /* Not after satisfying a comparison, which may be that of a checksum. */
-      for (unsigned times = 1 + tv_below(3); times; times--)
+      for (unsigned times = 1 + tv_random(3); times; times--)
         mutate(&changed);
     }
     /* A saved state slows every iteration down, and most infinite loops are found without one. */
-    if (tv_fuzzed.finds_hangs && !tv_fuzzed.is_task && tv_below(8))
+    if (tv_fuzzed.finds_hangs && !tv_fuzzed.is_task && tv_random(8))
       changed.choices.size = 0;
     const size_t packed = tv_pack_fields(&changed, data, limit < max ? limit : max);
     if (packed)

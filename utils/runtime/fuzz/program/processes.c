@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "processes.h"
+#include "../core/coverage.h"
 #include "../core/reset.h"
 #include "../core/supervisor.h"
 #include "environment.h"
@@ -19,7 +20,7 @@
 #include <unistd.h>
 
 enum { MAX_RESTARTS = 5 };
-static long long end_of_round = LLONG_MAX; /* in milliseconds */
+static long long end_of_round = LLONG_MAX; /* in microseconds */
 static int has_run_limit; /* the result should not depend on the speed of the machine */
 static int null_file;
 
@@ -103,7 +104,7 @@ int LLVMFuzzerInitialize(int *count, char ***options) {
                       (!tv_fuzzed.reads_input || tv_create_directory()));
   tv_known_sites = getenv("TRANSVER_KNOWN");
   if (getenv("TRANSVER_SECONDS"))
-    end_of_round = tv_clock_milliseconds() + 1000 * atoll(getenv("TRANSVER_SECONDS"));
+    end_of_round = tv_microseconds() + 1000000 * atoll(getenv("TRANSVER_SECONDS"));
   tv_shared->comparisons.code_end = UINTPTR_MAX;
   tv_shared->comparisons.informs_libfuzzer = 1;
   const unsigned restarts = tv_supervise(
@@ -136,9 +137,6 @@ int tv_execute_input(const unsigned char *data, size_t size, uint64_t limit) {
   return tv_comparison_limit && tv_comparison_total > tv_comparison_limit;
 }
 
-/* libFuzzer 14 gives up if no seed has any coverage. */
-__attribute__((section("__libfuzzer_extra_counters"), used)) static volatile uint64_t has_run;
-
 int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {
   static int is_saved;
   /* Not earlier, because the state includes libFuzzer's thread-local variables. */
@@ -149,8 +147,8 @@ int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {
   const int is_abandoned = tv_execute_input(data, size, tv_next_comparison_limit());
   if (tv_add_coverage() && is_abandoned)
     tv_execute_input(data, size, UINT64_MAX);
-  has_run = 1;
-  if (tv_clock_milliseconds() > end_of_round)
+  tv_has_run = 1;
+  if (tv_microseconds() > end_of_round)
     _exit(0);
   return 0;
 }

@@ -13,7 +13,7 @@
 #ifndef TRANSVER_FUZZ_PROGRAM_H
 #define TRANSVER_FUZZ_PROGRAM_H
 
-#include "../../common/linkage.h"
+#include "../core/signals.h"
 #include <stddef.h>
 
 extern const struct fuzzed_program {
@@ -42,14 +42,5 @@ extern const struct fuzzed_program {
   /* The first input that times out is written to the file that TRANSVER_SLOW names, if any. */
   int reports_timeout;
 } tv_fuzzed RESERVED(fuzzed);
-
-__attribute__((weak)) void __msan_unpoison(const volatile void *at, size_t size);
-
-/* MemorySanitizer does not see what these modules write, but checks what they pass to the C
- * library. Their stack still has the marks that the program has left there. */
-static inline void mark_initialized(const void *at, size_t size) {
-  if (__msan_unpoison)
-    __msan_unpoison(at, size);
-}
 
 #endif

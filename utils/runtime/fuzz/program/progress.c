@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "progress.h"
+#include "../core/coverage.h"
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
-
-extern __attribute__((weak, visibility("hidden"))) unsigned char __start___sancov_cntrs[],
-    __stop___sancov_cntrs[];
 
 static struct shared unshared;
 struct shared *tv_shared = &unshared;
@@ -54,18 +52,11 @@ void tv_receive_coverage(void) {
 }
 
 int tv_add_coverage(void) {
-  unsigned char unseen = 0, *covered = tv_progress->covered;
-  for (size_t i = 0; i < counter_count; i++)
-    unseen |= __start___sancov_cntrs[i] & ~covered[i];
-  if (!unseen)
-    return 0;
-  tv_progress->last_increase = tv_progress->executions;
-  for (size_t i = 0; i < counter_count; i++)
-    if (__start___sancov_cntrs[i] && !covered[i]) {
-      covered[i] = 0xff;
-      tv_progress->edges++;
-    }
-  return 1;
+  const size_t added = tv_merge_coverage(tv_progress->covered, counter_count);
+  if (added)
+    tv_progress->last_increase = tv_progress->executions;
+  tv_progress->edges += added;
+  return added != 0;
 }
 
 uint64_t tv_next_comparison_limit(void) {
@@ -73,10 +64,4 @@ uint64_t tv_next_comparison_limit(void) {
   return tv_progress->timeouts < MIN_TIMEOUTS || tv_progress->executions % UNLIMITED_PERIOD == 0
              ? UINT64_MAX
              : MIN_LIMIT + 4 * tv_progress->usual_comparisons;
-}
-
-long long tv_clock_milliseconds(void) {
-  struct timespec time;
-  clock_gettime(CLOCK_MONOTONIC, &time);
-  return time.tv_sec * 1000LL + time.tv_nsec / 1000000;
 }

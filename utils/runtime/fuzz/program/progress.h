@@ -22,7 +22,7 @@ extern struct shared {
   int is_running; /* an execution in libFuzzer's process has no result yet */
   int is_endless; /* the violation found is non-termination */
   time_t begun;
-  long long hang_check_time; /* in milliseconds */
+  long long hang_check_time; /* in microseconds */
   uint64_t runs;
   long timeouts;
   char site[MAX_SITE]; /* of the violation found (findings.h) */
@@ -54,7 +54,5 @@ int tv_add_coverage(void) RESERVED(add_coverage);
  * often spin at the end of their input, and waiting for the timer would allow only 25 executions
  * per second. Some executions stay unlimited, for bugs that take many iterations. */
 uint64_t tv_next_comparison_limit(void) RESERVED(next_comparison_limit);
-
-long long tv_clock_milliseconds(void) RESERVED(clock_milliseconds);
 
 #endif

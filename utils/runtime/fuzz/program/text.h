@@ -4,10 +4,11 @@
 #ifndef TRANSVER_FUZZ_TEXT_H
 #define TRANSVER_FUZZ_TEXT_H
 
+#include "../core/substitute.h"
 #include "input.h"
 
+/* Seeds tv_random(). */
 void tv_seed_random(unsigned seed) RESERVED(seed_random);
-unsigned tv_below(unsigned bound) RESERVED(below); /* Returns a random number. */
 
 /* Returns a random word of the program. */
 const char *tv_any_word(void) RESERVED(any_word);

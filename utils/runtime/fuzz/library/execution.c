@@ -1,30 +1,29 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Detects faults (core/faults.h), and abandons the execution instead of ending the process. The
- * driver links with --wrap for each __wrap_ function below. */
+#include "execution.h"
+#include "../../hangs/hangs.h"
+#include "../core/reset.h"
+#include "../core/signals.h"
+#include "../core/supervisor.h"
+#include "campaign.h"
+#include "code.h"
+#include <dlfcn.h>
+#include <fcntl.h>
+#include <setjmp.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
-struct fault {
-  enum FaultKind kind;
-  uint64_t site;
-  const struct tv_step *step;
-  unsigned region; /* Tells apart the red zones of global variables, which a reproducer arranges
-                      differently. */
-  int is_in_change;
-  int proximity; /* Of its execution. A change may lead to the place of an old fault in a new way.
-                  */
-};
+volatile unsigned ticks;
+struct outcome outcome;
+struct tv_comparison_log comparisons;
+unsigned chosen;
 
-enum { MAX_FAULTS = 16, MAX_FRAMES = 48 };
-static struct outcome {
-  struct fault faults[MAX_FAULTS];
-  unsigned count;
-  int is_abandoned, is_slow, is_huge, has_exited;
-  uintptr_t invalid_call; /* An address in the call through an invalid pointer, or 0. */
-} outcome;
-
+static struct execution_options current;
+static int null_device = -1, finds_leaks;
+static unsigned choices_until_yes;
 static jmp_buf recovery;
 static void (*uninstrumented_longjmp)(jmp_buf, int);
 static uintptr_t abandoned_stack;
-static volatile unsigned ticks, start_tick, tick_limit, in_report, in_cleanup;
+static volatile unsigned start_tick, tick_limit, in_report, in_cleanup;
 
 void *__asan_region_is_poisoned(const void *, size_t);
 void *__asan_get_report_address(void);
@@ -33,74 +32,49 @@ void __asan_unpoison_memory_region(const void *, size_t);
 int __sanitizer_get_ownership(const void *);
 void __sanitizer_set_report_fd(void *);
 
-/* SanitizerCoverage's table of basic blocks. The harness is linked last and so ends the library's
- * code. */
-extern const struct basic_block {
-  uintptr_t address, is_entry;
-} __start___sancov_pcs[], __stop___sancov_pcs[];
-static uintptr_t library_begin = UINTPTR_MAX, library_end;
+/*--- The harness ---*/
 
-/* Hides the table of basic blocks from libFuzzer, which would scan it for each new input. */
-void __wrap___sanitizer_cov_pcs_init(void) {}
+static void on_limit(int is_one_block), on_unknown_free(void *pointer), on_leave(void);
 
-static int is_in_library(const void *code) {
-  return library_begin <= (uintptr_t)code && (uintptr_t)code < library_end;
+static int may_run(const struct tv_step *step) {
+  worker->Step = step - tv_steps;
+  return !current.suspended_until || step->flags & TV_ENTRY ||
+         current.suspended_until[step - tv_steps] <= ticks;
 }
 
-/* Approximates the addresses of the functions that a change under review has edited. */
-enum { CODE_CHUNK = 256, CODE_CHUNKS = 1 << 18 };
-static uint8_t is_changed_code[CODE_CHUNKS];
-
-static int is_in_change(uintptr_t code) { return is_changed_code[code / CODE_CHUNK % CODE_CHUNKS]; }
-
-/* Adds a code address to the hash SITE, whose lowest bit says if one of them is in the change. */
-static uintptr_t extend_site(uintptr_t site, uintptr_t code) {
-  return tv_mix(site, code) << 1 | (site & 1) | is_in_change(code);
+static const char *hex(const uint8_t *data, size_t size) {
+  static char text[2 * TV_MAX_DATA + 1];
+  for (size_t i = 0; i < 2 * size; i++)
+    text[i] = "0123456789abcdef"[data[i / 2] >> (i % 2 ? 0 : 4) & 15];
+  text[2 * size] = 0;
+  return text;
 }
 
-/* Hashes the COUNT innermost return addresses. Only the library is known to have frame pointers. */
-static uintptr_t call_site(void **frame, int count) {
-  uintptr_t hash = 0;
-  for (; count-- && is_in_library(frame[1]); frame = frame[0])
-    hash = extend_site(hash, (uintptr_t)frame[1]);
-  return hash;
-}
+/* Unlike tmpfile(), this works when a program has filled the file system. */
+static FILE *memory_file(void) { return fdopen(memfd_create("input", 0), "w+"); }
 
-static uintptr_t function_at(uintptr_t code) {
-  uintptr_t entry = 0;
-  for (const struct basic_block *b = __start___sancov_pcs; b < __stop___sancov_pcs; b++)
-    if (b->is_entry && entry < b->address && b->address <= code)
-      entry = b->address;
-  return entry;
-}
+#define TV_SUPERVISED
+#define TV_TRACE(...)                                                                      \
+  (current.trace ? (void)(fprintf(current.trace, __VA_ARGS__), fputc('\n', current.trace)) \
+                 : (void)0)
+#define TV_ALLOCATION_SITE() call_site(__builtin_frame_address(0), 3)
+#define TV_ON_LIMIT on_limit
+#define TV_ON_UNKNOWN_FREE on_unknown_free
+#define TV_ON_LEAVE on_leave
+#define TV_TEMPORARY_FILE memory_file
+#define TV_MAY_RUN may_run
+#include "../harness/harness-objects.h"
 
-enum stack_summary {
-  /* A hash of the library's two innermost code addresses: unrelated bugs fail in one helper. */
-  WITH_CALLER,
-  FUNCTIONS, /* The same for their functions, since a hang is interrupted anywhere. */
-  CYCLE /* The lowest code address of a recursion. */
-};
+/*--- Faults ---*/
 
 static uintptr_t unwind(enum stack_summary summary) {
-  void *frames[MAX_FRAMES];
-  uintptr_t result = 0;
   in_report = 1;
-  const int count = backtrace(frames, summary == CYCLE ? MAX_FRAMES : MAX_FRAMES / 3);
+  const uintptr_t site = summarize_stack(summary);
   in_report = 0;
-  for (int i = summary == CYCLE ? MAX_FRAMES / 2 : 0; i < count; i++) {
-    if (!is_in_library(frames[i]))
-      continue;
-    const uintptr_t code =
-        summary == FUNCTIONS ? function_at((uintptr_t)frames[i]) : (uintptr_t)frames[i];
-    if (result && summary != CYCLE)
-      return extend_site(extend_site(0, result), code);
-    if (!result || code < result)
-      result = code;
-  }
-  return extend_site(0, result);
+  return site;
 }
 
-static int has_fault(uint64_t site) {
+int has_fault(uint64_t site) {
   for (unsigned i = 0; i < outcome.count; i++)
     if (outcome.faults[i].site == site)
       return 1;
@@ -240,7 +214,6 @@ void __transver_violation(const char *where) {
   add_fault(AutomatonFault, extend_site(0, (uintptr_t)where));
   abandon();
 }
-static unsigned choices_until_yes;
 int __transver_choose(void) { return choices_until_yes && !--choices_until_yes; }
 
 static void __transver_on_signal(int number, siginfo_t *info, void *context) {
@@ -280,27 +253,135 @@ static void __transver_on_signal(int number, siginfo_t *info, void *context) {
   abandon_at(stack);
 }
 
-static void install_handlers(void) {
-  static char handler_stack[1 << 18];
-  for (const struct basic_block *b = __start___sancov_pcs; b < __stop___sancov_pcs; b++) {
-    /* The linker puts the initializers of C++ objects before the runtimes. */
-    if (b->address < (uintptr_t)install_handlers)
-      continue;
-    library_begin = b->address < library_begin ? b->address : library_begin;
-    library_end = b->address > library_end ? b->address : library_end;
-  }
+#pragma weak __transver_hang_settings
+static void pause_hang_detector(int is_paused) {
+  if (&__transver_hang_settings)
+    __transver_hang_settings = (struct HangSettings){.is_paused = is_paused, .is_test = 1};
+}
+
+/* Ends an infinite execution at the next tick. */
+void __transver_on_hang(const struct HangReply *reply) {
+  outcome.stuck_at = tv_mix(reply->PC, reply->Verdict);
+  if (reply->Verdict == HangInfinite)
+    tick_limit = 0;
+}
+
+/*--- The process ---*/
+
+/* The code under test must not end the process or close its files, which no reset could undo. This
+ * protects the fuzzer. It is the sandbox that protects the system. */
+
+static int is_standard(FILE *file) { return file == stdin || file == stdout || file == stderr; }
+
+int __real_close(int), __real_fclose(FILE *);
+int __wrap_close(int descriptor) {
+  return tv_in_call && 0 <= descriptor && descriptor <= null_device ? 0 : __real_close(descriptor);
+}
+int __wrap_fclose(FILE *file) { return tv_in_call && is_standard(file) ? 0 : __real_fclose(file); }
+
+/* Catches the calls of exit() that the linker cannot redirect, such as that in err(). */
+static void on_process_exit(void) {
+  if (!tv_in_call)
+    return;
+  tv_in_call = 0;
+  atexit(on_process_exit);
+  end_execution();
+}
+
+void prepare_executions(void) {
+  finds_leaks = is_requested(LeakFault);
+  pause_hang_detector(1);
   /* The sanitizer's longjmp() clears the shadow of the whole stack when a signal handler calls it.
    */
   uninstrumented_longjmp = (void (*)(jmp_buf, int))dlsym(RTLD_NEXT, "_longjmp");
   unwind(WITH_CALLER); /* Loads the unwinder. */
   __asan_set_error_report_callback(on_sanitizer_report);
   __sanitizer_set_report_fd((void *)(intptr_t)open("/dev/null", O_WRONLY));
-  sigaltstack(&(stack_t){.ss_sp = handler_stack, .ss_size = sizeof handler_stack}, NULL);
-  const struct sigaction action = {.sa_sigaction = __transver_on_signal,
-                                   .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER | SA_RESTART};
-  const int signals[] = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT, SIGALRM};
-  for (size_t i = 0; i < sizeof signals / sizeof *signals; i++)
-    sigaction(signals[i], &action, NULL);
+  tv_catch_signals((const int[]){SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT, SIGALRM, 0},
+                   __transver_on_signal);
   /* Pending signals coalesce, so time in which the process is not scheduled counts as one tick. */
-  setitimer(ITIMER_REAL, &(struct itimerval){{0, 2000}, {0, 2000}}, NULL);
+  tv_set_timer(ITIMER_REAL, 2, 1);
+  comparisons.code_begin = library_begin;
+  comparisons.code_end = library_end;
+  tv_active_log = &comparisons;
+  null_device = open("/dev/null", O_RDWR);
+  tv_require_to_start(tv_save_state(
+      mode == CampaignPrograms ? TV_RESET_STANDARD_IO : TV_RESET_STREAMS, null_device));
+  atexit(on_process_exit);
+  signal(SIGPIPE, SIG_IGN);
+  signal(SIGXFSZ, SIG_IGN);
+}
+
+/*--- One execution ---*/
+
+static int is_unmarked(const struct tv_block *b) {
+  return b->is_live && b->origin == TV_BY_LIBRARY && b->mark != tv_epoch;
+}
+
+static int has_unmarked(void) {
+  for (unsigned block = 1; block <= tv_block_count; block++)
+    if (is_unmarked(&tv_blocks[block]))
+      return 1;
+  return 0;
+}
+
+static void find_leaks(void) {
+  tv_epoch++;
+  if (!has_unmarked())
+    return;
+  tv_mark_roots();
+  for (const struct tv_section *s = tv_sections; s < tv_sections + 2 && has_unmarked(); s++)
+    tv_mark((uintptr_t)s->begin, s->end - s->begin);
+  /* A structure is usually allocated from its root, so this reports only the root. */
+  for (unsigned block = 1; block <= tv_block_count; block++)
+    if (is_unmarked(&tv_blocks[block])) {
+      add_fault(LeakFault, tv_blocks[block].site);
+      tv_mark_block(block);
+    }
+}
+
+void execute(const struct tv_sequence *sequence, struct execution_options options) {
+  outcome.count = outcome.is_abandoned = outcome.is_slow = outcome.has_exited = 0;
+  outcome.invalid_call = outcome.stuck_at = 0;
+  current = options;
+  if (options.detects_hangs)
+    pause_hang_detector(0);
+  FILE *const latest_stream = tv_latest_stream();
+  start_tick = ticks;
+  tick_limit = mode >= CampaignFuzzTargets && options.limit < LONG_LIMIT
+                   ? options.limit * ENTRY_FACTOR
+                   : options.limit;
+  choices_until_yes = chosen;
+  tv_forget_comparisons(&comparisons);
+  tv_in_execution = 1;
+  if (!_setjmp(recovery)) {
+    if (mode < CampaignFuzzTargets)
+      tv_run_setup();
+    tv_run_sequence(sequence);
+    /* A program may leave its memory to the system. The base commit shows whether it does. */
+    if (finds_leaks && (mode != CampaignPrograms || proximity_to_change()))
+      find_leaks();
+  } else if ((uintptr_t)__builtin_frame_address(0) - abandoned_stack < 64 << 20) {
+    __asan_unpoison_memory_region((void *)abandoned_stack,
+                                  (uintptr_t)__builtin_frame_address(0) - abandoned_stack);
+  }
+  tv_in_execution = 0;
+  in_cleanup = 1;
+  outcome.is_huge = tv_pumped_size > TV_PADDING;
+  /* A fuzz target is written to keep its state, which may be expensive to set up. */
+  const int resets =
+      mode != CampaignFuzzTargets || outcome.is_abandoned || tv_current->step->flags & TV_STATEFUL;
+  if (resets) {
+    tv_restore_state(latest_stream, options.trace);
+    tv_file_count = 0;
+  }
+  for (const struct tv_block *b = tv_blocks + 1; b <= tv_blocks + tv_block_count; b++)
+    if (b->is_live && (resets ? b->origin != TV_BY_SYSTEM : b->origin == TV_BY_HARNESS))
+      free((void *)b->begin);
+  tv_end_execution();
+  in_cleanup = 0;
+  if (options.detects_hangs)
+    pause_hang_detector(1);
+  outcome.ticks = ticks - start_tick;
+  outcome.last_step = tv_current ? tv_current->step : NULL;
 }
