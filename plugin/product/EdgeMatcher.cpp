@@ -4,7 +4,6 @@
 #include "product/EdgeMatcher.h"
 #include "automaton/Regex.h"
 #include "product/Access.h"
-#include "product/Beginnings.h"
 #include "product/CallTargets.h"
 #include "product/Cases.h"
 #include "product/EdgeText.h"
@@ -130,6 +129,42 @@ bool isStep(const Edge &E, bool InModel) {
   default:
     return false;
   }
+}
+
+/// True if S counts as a statement of its own: it is not a block, a label or a
+/// null statement. A declaration counts if it initializes a local variable and
+/// the language allows a statement to be inserted before it (C99).
+bool isStatement(const Stmt *S, const ASTContext &Context) {
+  if (const auto *Decls = dyn_cast<DeclStmt>(S))
+    return Context.getLangOpts().C99 &&
+           llvm::any_of(Decls->decls(), [](const Decl *D) {
+             const auto *V = dyn_cast<VarDecl>(D);
+             return V && V->hasLocalStorage() && V->getInit();
+           });
+  return !isa<CompoundStmt, LabelStmt, SwitchCase, NullStmt, AttributedStmt,
+              CapturedStmt>(S);
+}
+
+/// Returns, for each location of C, the statements that begin there; `MATCH
+/// STATEMENT` matches these. C must have been built with CFADetail::Places.
+llvm::DenseMap<LocationId, std::vector<const Stmt *>>
+findStatementStarts(const CFA &C, const ASTContext &Context) {
+  llvm::DenseSet<const Stmt *> InHeads;
+  for (const auto &Place : C.Places)
+    if (const auto *For = dyn_cast_or_null<ForStmt>(Place.first.S))
+      InHeads.insert(For->getInit());
+  llvm::DenseMap<LocationId, std::vector<const Stmt *>> Found;
+  for (const auto &[Point, At] : C.Places)
+    if (Point.K == ControlPoint::Kind::Before && !InHeads.count(Point.S) &&
+        isStatement(Point.S, Context))
+      Found[At].push_back(Point.S);
+  // Sort by source position, so that the output is deterministic.
+  const SourceManager &SM = Context.getSourceManager();
+  for (auto &Entry : Found)
+    llvm::sort(Entry.second, [&](const Stmt *X, const Stmt *Y) {
+      return SM.isBeforeInTranslationUnit(X->getBeginLoc(), Y->getBeginLoc());
+    });
+  return Found;
 }
 
 /// Determines which expression values of a function are discarded.

@@ -14,12 +14,13 @@
 #include "product/Nodes.h"
 #include "product/Product.h"
 #include "support/Compat.h"
+#include "support/DataModel.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/TripCountEstimate.h"
 #include "weave/Caveats.h"
 #include "weave/ModelBounds.h"
 #include "weave/OpenUnit.h"
-#include "weave/ProgramFacts.h"
 #include "weave/ReservedNames.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/InferredFacts.h"
@@ -140,6 +141,46 @@ void requestEdgeKinds(UnitCFAs &CFAs, const Options &Opts,
     CFAs.Wanted.Conversions |= Wanted.Conversions;
   }
   CFAs.HasExitHandlers |= Opts.IsPart;
+}
+
+/// Adds to the report the facts that do not depend on the automata, such as the
+/// data model, loop invariants and trip counts. Returns the loops that the
+/// value analysis proves to terminate.
+llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
+                                                const KnownValues &Known) {
+  ASTContext &Context = Unit.Context;
+  const Options &Opts = Unit.Opts;
+  ReportBuilder &Report = Unit.Report;
+  const TerminatingLoops Plain =
+      Opts.UsesValueAnalysis && !Opts.EnvironmentRepeats
+          ? findTerminatingLoops(Context, Known)
+          : TerminatingLoops();
+  llvm::DenseSet<const Stmt *> TerminatingLoops;
+  for (const auto &[Loop, Argument] : Plain) {
+    TerminatingLoops.insert(Loop);
+    const PresumedLoc At =
+        Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
+    if (At.isValid() &&
+        !Context.getSourceManager().isInSystemHeader(Loop->getBeginLoc()))
+      Report.addTerminatingLoop(
+          {At.getFilename(), At.getLine(), Argument.RankingFunction});
+  }
+  if (Opts.ExportsInvariants)
+    Report.setLoopInvariants(exportLoopInvariants(Context, Known, Plain));
+  DataModel Model = dataModelOf(Context);
+  Report.setDataModel(Model.Bits, std::move(Model.Differences));
+  if (Opts.Report.empty())
+    return TerminatingLoops;
+  if (namesAny(Context, Trait::TakesFileName))
+    Report.setNamesFiles();
+  if (CFAs.isWholeProgram() && CFAs.typePunning().areWritten())
+    Report.setHalvesPointers();
+  for (const TripCount &Each : estimateTripCounts(Context))
+    Report.addTripCount(
+        Each.Function->getName(),
+        Context.getSourceManager().getPresumedLoc(Each.Where).getLine(),
+        Each.Iterations, Each.Altogether);
+  return TerminatingLoops;
 }
 
 /// Adds each automaton to the report and chooses names for its ghost variables.

@@ -5,7 +5,7 @@
 #include "product/Match.h"
 #include "product/Nodes.h"
 #include "support/ast/Visitor.h"
-#include "weave/unit/Places.h"
+#include "weave/unit/SiteText.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/STLExtras.h"
 

@@ -4,7 +4,7 @@
 #include "weave/ghost/Shadows.h"
 #include "weave/ghost/Contracts.h"
 #include "weave/unit/OtherUnits.h"
-#include "weave/unit/Places.h"
+#include "weave/unit/SiteText.h"
 #include "clang/Basic/TargetInfo.h"
 #include "llvm/ADT/StringExtras.h"
 

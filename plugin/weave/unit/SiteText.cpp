@@ -5,10 +5,8 @@
 #include "product/Nodes.h"
 #include "weave/shadow/Plan.h"
 #include "weave/unit/Instance.h"
-#include "weave/unit/Places.h"
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/Path.h"
 
 using namespace clang;
 

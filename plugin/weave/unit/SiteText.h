@@ -10,11 +10,36 @@
 #define TRANSVER_WEAVE_UNIT_SITETEXT_H
 
 #include "weave/unit/UnitWeave.h"
+#include "llvm/Support/Path.h"
 
 namespace transver {
 
 /// Source excerpts are truncated to this many tokens.
 constexpr unsigned MaxShownTokens = 24;
+
+/// Sets the file, line and column of \p P to the presumed location of \p Loc.
+/// Leaves \p P unchanged if that location is invalid.
+template <typename Reported>
+void setPlace(Reported &P, clang::SourceLocation Loc,
+              const clang::SourceManager &SM) {
+  clang::PresumedLoc Where = SM.getPresumedLoc(Loc);
+  if (Where.isInvalid())
+    return;
+  P.File = Where.getFilename();
+  P.Line = Where.getLine();
+  P.Column = Where.getColumn();
+}
+
+/// Returns the file name of \p Place as debug information would spell it. Honoring
+/// -ffile-prefix-map keeps instrumented object files reproducible.
+inline std::string fileNameInObject(const clang::PresumedLoc &Place,
+                                    const Options &Opts) {
+  llvm::SmallString<256> Name(Place.getFilename());
+  for (const auto &[From, To] : llvm::reverse(Opts.PrefixMap))
+    if (llvm::sys::path::replace_path_prefix(Name, From, To))
+      break;
+  return std::string(Name);
+}
 
 /// Returns a source excerpt for \p Op. A branch is shown as `[x]` or `[!(x)]`.
 std::string describeOperation(const Operation &Op, const TokenBuffer &Tokens,

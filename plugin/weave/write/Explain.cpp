@@ -8,7 +8,6 @@
 #include "weave/discharge/StaticProof.h"
 #include "weave/runtime/NativeRuntime.h"
 #include "weave/unit/Instance.h"
-#include "weave/unit/Places.h"
 #include "weave/unit/SiteText.h"
 #include "clang/Lex/Lexer.h"
 #include "llvm/ADT/SmallBitVector.h"

@@ -1,4 +1,4 @@
-//===- Objects.cpp - ADDRESS, SIZE, BASE, INBOUNDS, ROOM, ASSIGNED --------===//
+//===- Objects.cpp - The building blocks for objects and strings ----------===//
 // SPDX-License-Identifier: Apache-2.0
 //
 // These building blocks describe the memory of an lvalue: its address and size,
@@ -207,6 +207,17 @@ Code expandINBOUNDS(Firing &F, const CExpr &Call) {
 }
 Code expandASSIGNED(Firing &F, const CExpr &Call) {
   return expandObjectQuery(F, Call, isAssigned, /*IsTruth=*/true);
+}
+
+Code expandSTRLEN(Firing &F, const CExpr &Call) {
+  const Code Function = lengthFunction(F.Unit, "strlen", "char");
+  return c::call(Function, F.expression(*Call.Operands[1]));
+}
+
+Code expandWCSLEN(Firing &F, const CExpr &Call) {
+  const Code Function = lengthFunction(
+      F.Unit, "wcslen", typeName(F.Context.getWideCharType(), F.Context));
+  return c::call(Function, F.expression(*Call.Operands[1]));
 }
 
 } // namespace transver
