@@ -4,8 +4,9 @@
 #include "driver/replay/Counterexample.h"
 #include "driver/program/InstrumentedProgram.h"
 #include "driver/program/SourceCache.h"
+#include "driver/support/Files.h"
+#include "driver/support/StringUtils.h"
 #include "driver/support/Terminal.h"
-#include "shared/Documents.h"
 #include "llvm/ADT/StringExtras.h"
 #include <cstring>
 
@@ -85,55 +86,31 @@ static void adjustColumn(const reported::Report &Report, StringRef Line,
 /// Fills in the violation \p E from \p Text, the JSON description that the
 /// runtime library wrote. Returns false if \p Text holds no description.
 static bool readExplanation(StringRef Text, Counterexample::Event &E) {
-  Expected<json::Value> Parsed = parseJSON(Text);
-  if (!Parsed) {
-    consumeError(Parsed.takeError());
-    return false;
-  }
-  const json::Object *Root = Parsed->getAsObject();
-  auto TextOf = [](const json::Object &O, StringRef Key) {
-    auto Found = O.getString(Key);
-    return Found ? Found->str() : std::string();
-  };
-  auto NumberOf = [](const json::Object &O, StringRef Key) -> int64_t {
-    auto Found = O.getInteger(Key);
-    return Found ? *Found : 0;
-  };
-  if (!Root || TextOf(*Root, "text").empty())
+  const json::Object Root = parseObject(Text);
+  if (textOf(Root, "text").empty())
     return false;
   E.IsExplained = true;
-  E.Operation = withoutModels(TextOf(*Root, "text"));
-  E.Automaton = TextOf(*Root, "property");
+  E.Operation = withoutModels(textOf(Root, "text"));
+  E.Automaton = textOf(Root, "property");
   // Attribute a violation inside a library model to the call.
-  std::string File = TextOf(*Root, "file");
-  if (isModelCode(File)) {
-    if (!E.Where.Within.empty())
-      E.Operation = "in " + E.Where.Within + "(): " + E.Operation;
-  } else {
-    E.Where.File = std::move(File);
-    E.Where.Line = NumberOf(*Root, "line");
-    E.Column = NumberOf(*Root, "column");
+  if (!isModelCode(textOf(Root, "file"))) {
+    E.Where.File = textOf(Root, "file");
+    E.Where.Line = numberOf(Root, "line");
+    E.Column = numberOf(Root, "column");
+  } else if (!E.Where.Within.empty()) {
+    E.Operation = "in " + E.Where.Within + "(): " + E.Operation;
   }
-  if (const json::Array *Notes = Root->getArray("notes"))
-    for (const json::Value &Each : *Notes)
-      if (const json::Object *Note = Each.getAsObject();
-          Note && !isModelCode(TextOf(*Note, "file")))
-        E.Notes.push_back({{TextOf(*Note, "file"), "",
-                            static_cast<unsigned>(NumberOf(*Note, "line"))},
-                           TextOf(*Note, "text")});
-  if (const json::Object *Saved = Root->getObject("saved")) {
-    auto IterationCount = [&](StringRef Key) {
-      int64_t Count = NumberOf(*Saved, Key);
-      return std::to_string(Count) +
-             (Count == 1 ? " iteration" : " iterations");
-    };
-    E.Notes.push_back({{TextOf(*Saved, "file"), "",
-                        static_cast<unsigned>(NumberOf(*Saved, "line"))},
-                       "the same state occurred here " +
-                           IterationCount("loop") +
-                           " earlier; the repetition starts within " +
-                           IterationCount("stem")});
-  }
+  const auto AddNote = [&](const json::Object &At, const std::string &Note) {
+    E.Notes.push_back({{textOf(At, "file"), "", numberOf(At, "line")}, Note});
+  };
+  for (const json::Object *Note : objectsOf(Root, "notes"))
+    if (!isModelCode(textOf(*Note, "file")))
+      AddNote(*Note, textOf(*Note, "text"));
+  if (const json::Object *Saved = Root.getObject("saved"))
+    AddNote(*Saved, "the same state occurred here " +
+                        countOf(integerOf(*Saved, "loop"), "iteration") +
+                        " earlier; the repetition starts within " +
+                        countOf(integerOf(*Saved, "stem"), "iteration"));
   return true;
 }
 

@@ -20,7 +20,6 @@
 #include "llvm/Object/ELFObjectFile.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 
 using namespace llvm;
@@ -45,8 +44,7 @@ public:
   /// \p Dir is the directory in which the program was compiled. Addresses are
   /// relative to \p Base.
   Places(std::string Program, std::string Dir, uint64_t Base)
-      : Program(std::move(Program)), Dir(std::move(Dir)), Base(Base),
-        Symbolizer(options()) {}
+      : Program(std::move(Program)), Dir(std::move(Dir)), Base(Base) {}
 
   /// Returns the source location of the innermost call in the user's code. \p
   /// Calls holds the return addresses on the stack, innermost first.
@@ -59,90 +57,77 @@ public:
 
   /// Whether the instruction at \p Address searches memory for leaks.
   bool isLeakScan(uint64_t Address) {
-    Expected<DILineInfo> Info = Symbolizer.symbolizeCode(
-        Program, {Base + Address, object::SectionedAddress::UndefSection});
-    if (!Info)
-      return consumeError(Info.takeError()), false;
-    StringRef Function = Info->FunctionName;
+    const DILineInfo Info = lineAt(Address);
+    StringRef Function = Info.FunctionName;
     return Function.consume_front("__transver_") &&
            Function.consume_back("_scan");
   }
 
 private:
+  /// The result has line 0 if \p Address is unknown.
+  DILineInfo lineAt(uint64_t Address) {
+    const auto Info = expectedToOptional(Symbolizer.symbolizeCode(
+        Program, {Base + Address, object::SectionedAddress::UndefSection}));
+    return Info ? *Info : DILineInfo();
+  }
+
   SourceLine locate(ArrayRef<StringRef> Calls) {
-    std::string Within;
-    std::string Variable;
-    bool IsAssumed = false, IsGuessed = false, IsSignal = false,
-         IsContextSwitch = false;
+    SourceLine At;
     for (StringRef Call : Calls) {
       uint64_t Address;
       if (Call.getAsInteger(0, Address) || Address == 0)
         continue;
       // The byte before the return address belongs to the call.
-      Expected<DILineInfo> Info = Symbolizer.symbolizeCode(
-          Program,
-          {Base + Address - 1, object::SectionedAddress::UndefSection});
-      if (!Info) {
-        consumeError(Info.takeError());
-        continue;
-      }
-      StringRef Function = Info->FunctionName;
-      IsContextSwitch |= Function == "__transver_yields" ||
-                         Function == "__transver_takes_turn";
-      if (Info->Line == 0 || sys::path::filename(Info->FileName) == "<turns>" ||
+      const DILineInfo Info = lineAt(Address - 1);
+      StringRef Function = Info.FunctionName;
+      At.IsContextSwitch |= Function == "__transver_yields" ||
+                            Function == "__transver_takes_turn";
+      if (Info.Line == 0 || sys::path::filename(Info.FileName) == "<turns>" ||
           Function.substr(0, 11) == "__transver_" ||
-          sys::path::filename(Info->FileName) == "transver_rt.c")
+          sys::path::filename(Info.FileName) == "transver_rt.c")
         continue;
       // Some distributions build the sanitizers with debug information.
-      if (StringRef(Info->FileName).contains("compiler-rt/lib/"))
+      if (StringRef(Info.FileName).contains("compiler-rt/lib/"))
         continue;
-      if (isModelCode(Info->FileName)) {
-        StringRef Own = StringRef(Info->FileName).split("<models>/").second;
+      if (isModelCode(Info.FileName)) {
+        StringRef Own = StringRef(Info.FileName).split("<models>/").second;
         if (Own.consume_front(":")) {
           auto [Text, File] = Own.split('@');
-          SourceLine At{File.str(), Info->FunctionName, Info->Line};
-          At.Argument = Text.str();
-          At.IsShape = Text.empty();
-          return At;
+          SourceLine InHarness{File.str(), Info.FunctionName, Info.Line};
+          InHarness.Argument = Text.str();
+          InHarness.IsShape = Text.empty();
+          return InHarness;
         }
         if (Own == Function)
           continue; // Skip the program's own, renamed input function.
         if (Own.consume_front("=")) {
-          Variable = Own.str();
+          At.Variable = Own.str();
           continue;
         }
         Function.consume_front("__model_");
-        IsSignal |= Function == "may_come";
-        Within = Function.str();
-        IsAssumed = Own.consume_back("()");
-        IsGuessed |= IsAssumed || Own.consume_back("(*)");
+        At.IsSignal |= Function == "may_come";
+        At.Within = Function.str();
+        At.IsAssumed = Own.consume_back("()");
+        At.IsGuessed |= At.IsAssumed || Own.consume_back("(*)");
         continue;
       }
       if (Function.substr(0, 8) == "__model_")
         continue; // Skip a generated wrapper of the call on this line.
       // Make the path relative to the user's working directory.
-      StringRef File = Info->FileName;
+      StringRef File = Info.FileName;
       if (File.consume_front(Dir))
         File = File.ltrim('/');
-      SourceLine At{File.str(), Info->FunctionName, Info->Line, Within};
-      At.IsAssumed = IsAssumed;
-      At.IsGuessed = IsGuessed;
-      At.Variable = Variable;
-      At.IsSignal = IsSignal;
-      At.IsContextSwitch = IsContextSwitch;
+      At.File = File.str();
+      At.Function = Info.FunctionName;
+      At.Line = Info.Line;
       At.Address = Address;
       return At;
     }
     SourceLine Nowhere;
-    Nowhere.IsContextSwitch = IsContextSwitch;
+    Nowhere.IsContextSwitch = At.IsContextSwitch;
     return Nowhere;
   }
 
-  static symbolize::LLVMSymbolizer::Options options() {
-    symbolize::LLVMSymbolizer::Options O;
-    O.PathStyle = DILineInfoSpecifier::FileLineInfoKind::AbsoluteFilePath;
-    return O;
-  }
   std::string Program, Dir;
   uint64_t Base;
   symbolize::LLVMSymbolizer Symbolizer;
@@ -228,8 +213,7 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
       while (First < Pieces.size() &&
              (Pieces[First] == "int" || Pieces[First].substr(0, 2) == "__"))
         ++First;
-      for (size_t I = 0; I < First; ++I)
-        S.Given.Type += (I ? " " : "") + Pieces[I].str();
+      S.Given.Type = join(Pieces.begin(), Pieces.begin() + First, " ");
       if (First == Pieces.size())
         continue;
       S.Given.Value = Pieces[First++].str();
@@ -428,25 +412,20 @@ Replayed Replay::run(const EngineAlarm &A, bool IsGuess) {
         {{Type.consume_front("@") ? typeOfNondet(Type).str() : I.Type, I.Value},
          {}});
   }
-  if (!A.HasInputs && !T.Facts.Nondet.empty()) {
-    R.Reason = "the engine does not report the inputs";
+  const auto NotRun = [&](const std::string &Reason) {
+    R.Reason = Reason;
     return R;
-  }
-  if (!getSandboxError().empty()) {
-    R.Reason = getSandboxError();
-    return R;
-  }
-  Answer Failure;
-  if (!S.write("inputs", replayText(A.Inputs), Failure)) {
-    R.Reason = "the inputs cannot be written";
-    return R;
-  }
+  };
+  if (!A.HasInputs && !T.Facts.Nondet.empty())
+    return NotRun("the engine does not report the inputs");
+  if (!getSandboxError().empty())
+    return NotRun(getSandboxError());
+  if (Answer Failure; !S.write("inputs", replayText(A.Inputs), Failure))
+    return NotRun("the inputs cannot be written");
   if (Runtime.empty())
     Runtime = buildRuntime(S, {});
-  if (Runtime.empty()) {
-    R.Reason = "the runtime cannot be compiled";
-    return R;
-  }
+  if (Runtime.empty())
+    return NotRun("the runtime cannot be compiled");
   // Try the builds with sanitizers first, because an out-of-bounds write may
   // corrupt the state of the automata. If those builds are unavailable or
   // inconclusive, the build without AddressSanitizer decides.

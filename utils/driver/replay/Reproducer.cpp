@@ -6,7 +6,6 @@
 #include "driver/execution/SanitizerLog.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/support/Clang.h"
-#include "driver/support/Limits.h"
 #include "driver/support/Process.h"
 #include "driver/support/Target.h"
 #include "llvm/ADT/StringExtras.h"
@@ -33,16 +32,10 @@ bool mentionsViolation(StringRef Log, const Counterexample &C) {
         return true;
     return false;
   };
-  for (const Counterexample::Event &E : C.Events) {
-    if (E.K != Counterexample::Event::Kind::Violation)
-      continue;
-    if (Names(E.Where))
-      return true;
-    for (const auto &[Where, Text] : E.Notes)
-      if (Names(Where))
-        return true;
-  }
-  return false;
+  return any_of(C.Events, [&](const Counterexample::Event &E) {
+    return E.K == Counterexample::Event::Kind::Violation &&
+           (Names(E.Where) || any_of(make_first_range(E.Notes), Names));
+  });
 }
 
 /// Returns "clang" if that resolves to \p Clang, and the full path otherwise.

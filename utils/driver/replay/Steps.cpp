@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/replay/Steps.h"
+#include "driver/support/Files.h"
 #include "driver/support/StringUtils.h"
-#include "shared/Documents.h"
 #include "llvm/ADT/StringExtras.h"
 #include <array>
 
@@ -43,21 +43,16 @@ json::Object stepOf(const Counterexample::Event &E, StringRef Explanation) {
     Notes.push_back(std::move(Note));
   }
   Step["notes"] = std::move(Notes);
-  Expected<json::Value> Parsed = parseJSON(Explanation);
-  if (!Parsed) {
-    consumeError(Parsed.takeError());
-    return Step;
-  }
-  if (const json::Object *Object = Parsed->getAsObject())
-    for (StringRef Key : {"values", "saved"})
-      if (const json::Value *Value = Object->get(Key))
-        Step[Key] = *Value;
+  const json::Object Details = parseObject(Explanation);
+  for (StringRef Key : {"values", "saved"})
+    if (const json::Value *Value = Details.get(Key))
+      Step[Key] = *Value;
   return Step;
 }
 
-json::Array stepsOfRun(const Counterexample &Alarm) {
+std::vector<json::Object> stepsOfRun(const Counterexample &Alarm) {
   using Kind = Counterexample::Event::Kind;
-  json::Array Result;
+  std::vector<json::Object> Result;
   const auto &Events = Alarm.Events;
   if (Events.empty())
     return Result;
@@ -78,22 +73,13 @@ json::Array stepsOfRun(const Counterexample &Alarm) {
       After = 0;
   }
   for (StringRef Line : Lines) {
-    Expected<json::Value> Parsed = parseJSON(Line);
-    if (!Parsed) {
-      consumeError(Parsed.takeError());
+    json::Object Step = parseObject(Line);
+    if (Step.empty())
       continue;
-    }
-    json::Object *Step = Parsed->getAsObject();
-    auto KindIs = [](const json::Object *O, StringRef Word) {
-      auto Found = O->getString("kind");
-      return Found && *Found == Word;
-    };
-    if (!Step)
-      continue;
-    if (KindIs(Step, "left-out"))
+    if (textOf(Step, "kind") == "left-out")
       Input = Events.size() - 1 - std::min(After, Events.size() - 1);
-    if (!KindIs(Step, "input")) {
-      Result.push_back(std::move(*Parsed));
+    if (textOf(Step, "kind") != "input") {
+      Result.push_back(std::move(Step));
       continue;
     }
     if (Input + 1 >= Events.size())
@@ -104,12 +90,9 @@ json::Array stepsOfRun(const Counterexample &Alarm) {
     json::Object Given = stepOf(E, "");
     // Merge the input with the preceding step for its __VERIFIER_nondet call,
     // which has the column.
-    json::Object *Last = Result.empty() ? nullptr : Result.back().getAsObject();
-    auto RequestsInput = [&] {
-      auto Text = Last->getString("text");
-      return Text && Text->contains("__VERIFIER_nondet_");
-    };
-    if (Last && KindIs(Last, "call") && RequestsInput()) {
+    json::Object *Last = Result.empty() ? nullptr : &Result.back();
+    if (Last && textOf(*Last, "kind") == "call" &&
+        StringRef(textOf(*Last, "text")).contains("__VERIFIER_nondet_")) {
       for (StringRef Key : {"file", "line", "column", "function", "text"})
         if (const json::Value *Value = Last->get(Key))
           Given[Key] = *Value;
@@ -150,15 +133,12 @@ std::string tidy(StringRef Text) {
 /// Returns the display text of a step: prefix, values and suffix.
 std::array<std::string, 3> describeStep(const json::Object &Step) {
   std::string Values, First;
-  if (const json::Array *All = Step.getArray("values"))
-    for (const json::Value &Each : *All)
-      if (const json::Object *V = Each.getAsObject()) {
-        const std::string Value = textOf(*V, "value");
-        if (Values.empty())
-          First = "  → " + Value;
-        Values +=
-            (Values.empty() ? "" : ", ") + textOf(*V, "name") + " = " + Value;
-      }
+  for (const json::Object *V : objectsOf(Step, "values")) {
+    const std::string Value = textOf(*V, "value");
+    if (Values.empty())
+      First = "  → " + Value;
+    Values += (Values.empty() ? "" : ", ") + textOf(*V, "name") + " = " + Value;
+  }
   const std::string Kind = textOf(Step, "kind"), Text = textOf(Step, "text");
   if (Kind == "input")
     return {"input ", textOf(Step, "type") + " " + textOf(Step, "value"), ""};
@@ -172,11 +152,9 @@ std::array<std::string, 3> describeStep(const json::Object &Step) {
     return {"the automaton is in state '" + Text + "'", "", ""};
   if (Kind == "saved")
     return {"the state is saved here", "", ""};
-  if (Kind == "left-out") {
-    auto Count = Step.getInteger("count");
-    return {"… " + std::to_string(Count ? *Count : 0) + " steps omitted …", "",
+  if (Kind == "left-out")
+    return {"… " + itostr(integerOf(Step, "count")) + " steps omitted …", "",
             ""};
-  }
   if (Kind == "violation")
     return {Text.empty() ? "the property is violated" : Text, "", ""};
   if (Kind == "branch")
@@ -189,26 +167,23 @@ std::array<std::string, 3> describeStep(const json::Object &Step) {
 
 } // namespace
 
-json::Array stepsOf(const Counterexample &Alarm) {
-  json::Array Result;
+std::vector<json::Object> stepsOf(const Counterexample &Alarm) {
+  std::vector<json::Object> Result;
   std::string Last;
-  for (json::Value &Each : stepsOfRun(Alarm)) {
-    json::Object *Step = Each.getAsObject();
-    if (!Step)
-      continue;
-    const std::string Kind = textOf(*Step, "kind");
+  for (json::Object &Step : stepsOfRun(Alarm)) {
+    const std::string Kind = textOf(Step, "kind");
     // Omit the assignment that follows the step in which the automaton saves
     // the program state, because it adds no information.
     const bool IsReported = Kind == "assigned" && Last == "saved";
     Last = Kind;
     if (IsReported)
       continue;
-    if (json::Array *Values = Step->getArray("values"))
+    if (json::Array *Values = Step.getArray("values"))
       for (json::Value &V : *Values)
         if (json::Object *O = V.getAsObject())
           (*O)["name"] = tidy(textOf(*O, "name"));
-    (*Step)["words"] = json::Array(describeStep(*Step));
-    Result.push_back(std::move(Each));
+    Step["words"] = json::Array(describeStep(Step));
+    Result.push_back(std::move(Step));
   }
   return Result;
 }

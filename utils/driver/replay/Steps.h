@@ -17,7 +17,7 @@ namespace transver {
 
 /// Returns the steps of \p Alarm in order. Without a trace (see traceAlarm()),
 /// these are just the events of \p Alarm.
-llvm::json::Array stepsOf(const Counterexample &Alarm);
+std::vector<llvm::json::Object> stepsOf(const Counterexample &Alarm);
 
 } // namespace transver
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/report/HtmlReport.h"
+#include "automaton/Keywords.h"
 #include "automaton/Parser.h"
 #include "automaton/print/PrintParts.h"
 #include "driver/replay/Steps.h"
@@ -13,11 +14,10 @@
 #include "driver/support/Paths.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
-#include "shared/TextFile.h"
 #include "transver/Config.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringMap.h"
 #include "llvm/Support/JSON.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 #include <set>
 
@@ -39,39 +39,32 @@ struct ReportedProgram {
   StringRef Only;
 };
 
-/// Runs the plugin with the options \p PluginArgs and \p More; returns its output.
+/// Runs the plugin with the options \p PluginArgs, and returns its output.
 std::string runPlugin(const ReportedProgram &P,
-                      ArrayRef<std::string> PluginArgs,
-                      ArrayRef<std::string> More, const std::string &Output) {
-  std::vector<std::string> All(PluginArgs.begin(), PluginArgs.end());
-  All.insert(All.end(), More.begin(), More.end());
-  All.push_back("output=" + Output);
+                      std::vector<std::string> PluginArgs,
+                      const std::string &Output) {
+  PluginArgs.push_back("output=" + Output);
   // Without a report, the transformation has already run out of time once.
   if (!P.Report.Version ||
-      runOnInput(P.Source, All, {"-fsyntax-only", "-w"}) != 0)
+      runOnInput(P.Source, PluginArgs, {"-fsyntax-only", "-w"}) != 0)
     return {};
   return readTrustedFile(Output);
 }
 
-/// Returns the plugin options that name additional input files.
-std::vector<std::string> inputPluginArgs(ArrayRef<std::string> PluginArgs) {
-  std::vector<std::string> Result;
-  for (StringRef Arg : PluginArgs)
-    if (Arg.substr(0, 5) == "with=")
-      Result.push_back(Arg.str());
-  return Result;
+/// Like runPlugin(), for the input files of \p P and only the \p Option.
+std::string runPluginOnInputs(const ReportedProgram &P,
+                              const std::string &Option,
+                              const std::string &Output) {
+  std::vector<std::string> PluginArgs;
+  copy_if(P.PluginArgs, std::back_inserter(PluginArgs),
+          [](StringRef Arg) { return Arg.consume_front("with="); });
+  PluginArgs.push_back(Option);
+  return runPlugin(P, PluginArgs, Output);
 }
 
 //===----------------------------------------------------------------------===//
 // Source files shown in the report
 //===----------------------------------------------------------------------===//
-
-json::Array rows(ArrayRef<std::string> Texts) {
-  json::Array Result;
-  for (StringRef Text : Texts)
-    Result.push_back(utf8(Text));
-  return Result;
-}
 
 /// Returns the text of the source files as JSON, each with the code that the
 /// instrumentation added. A file without instrumentation is included only if it
@@ -84,14 +77,11 @@ json::Array sources(const ReportedProgram &P, const TemporaryDirectory &Dir,
   std::string Plain;
   if (!writeWholeFile(Nothing, "INSTRUMENTATION AUTOMATON Nothing\n"
                                "INITIAL STATE Run;\nSTATE Run :\n"
-                               "END AUTOMATON\n")) {
-    std::vector<std::string> PluginArgs = inputPluginArgs(P.PluginArgs);
-    PluginArgs.push_back("automaton=" + Nothing);
-    Plain = runPlugin(P, PluginArgs, {}, Dir.file("plain.c"));
-  }
+                               "END AUTOMATON\n"))
+    Plain = runPluginOnInputs(P, "automaton=" + Nothing, Dir.file("plain.c"));
   std::string Woven = P.Only.empty()
                           ? readTrustedFile(P.T.Program)
-                          : runPlugin(P, P.PluginArgs, {}, Dir.file("shown.c"));
+                          : runPlugin(P, P.PluginArgs, Dir.file("shown.c"));
   auto PlainFiles = readMarkedLines(Plain), WovenFiles = readMarkedLines(Woven);
   json::Array Result;
   auto Add = [&](const std::string &File) {
@@ -101,25 +91,15 @@ json::Array sources(const ReportedProgram &P, const TemporaryDirectory &Dir,
       // If the file cannot be read, as with standard input or a name from
       // `#line`, reconstruct its text from the preprocessed output.
       unsigned At = 1;
-      for (const auto &[Line, Rows] : Lines.Lines) {
+      for (const auto &[Line, Rows] : Lines) {
         for (; At < Line; ++At)
           Text += '\n';
         for (StringRef Row : Rows)
           Text += (Text.empty() || Text.back() == '\n' ? "" : " ") + Row.str();
       }
     }
-    json::Array Changes;
-    if (!Plain.empty())
-      for (const WovenLine &W : wovenLines(Lines, WovenFiles[File])) {
-        json::Object Change{{"line", W.Line}};
-        if (!W.Before.empty())
-          Change["before"] = rows(W.Before);
-        if (!W.After.empty())
-          Change["after"] = rows(W.After);
-        if (!W.Instead.empty())
-          Change["instead"] = rows(W.Instead);
-        Changes.push_back(std::move(Change));
-      }
+    json::Array Changes =
+        Plain.empty() ? json::Array() : wovenLines(Lines, WovenFiles[File]);
     if (Text.empty() || (Changes.empty() && !Mentioned.count(File)))
       return;
     Result.push_back(json::Object{{"file", utf8(File)},
@@ -142,49 +122,32 @@ json::Array sources(const ReportedProgram &P, const TemporaryDirectory &Dir,
 
 json::Object automatonJSON(const Automaton &A) {
   json::Array States, Transitions;
-  // Targets such as ERROR and STOP, which are not states.
-  std::vector<std::string> Ends;
   for (const State &S : A.States) {
     json::Object State{{"name", utf8(S.Name)}};
     if (S.Where != At::True)
-      State["at"] = nameOf(S.Where);
+      State["at"] = AtWords[unsigned(S.Where)];
     if (S.IsTarget || S.IsAccepting)
       State["target"] = true;
     States.push_back(std::move(State));
   }
-  auto EndOf = [&](const std::string &Name) {
-    for (size_t I = 0; I < Ends.size(); ++I)
-      if (Ends[I] == Name)
-        return A.States.size() + I;
-    Ends.push_back(Name);
-    States.push_back(json::Object{
-        {"name", Name}, {"end", true}, {"target", Name == "ERROR"}});
-    return A.States.size() + Ends.size() - 1;
+  // Targets such as ERROR and STOP, which are not states.
+  StringMap<size_t> Ends;
+  const auto TargetOf = [&](const Transition &T) -> int64_t {
+    if (T.To == Transition::Target::State && T.ToState < A.States.size())
+      return T.ToState;
+    const StringRef Name = T.To == Transition::Target::State
+                               ? "residual"
+                               : TargetWords[unsigned(T.To)];
+    if (Ends.try_emplace(Name, States.size()).second)
+      States.push_back(json::Object{
+          {"name", Name}, {"end", true}, {"target", Name == "ERROR"}});
+    return Ends[Name];
   };
   for (size_t I = 0; I < A.States.size(); ++I)
-    for (const Transition &T : A.States[I].Transitions) {
-      size_t To = 0;
-      switch (T.To) {
-      case Transition::Target::State:
-        To = T.ToState < A.States.size() ? T.ToState : EndOf("residual");
-        break;
-      case Transition::Target::Error:
-        To = EndOf("ERROR");
-        break;
-      case Transition::Target::Stop:
-        To = EndOf("STOP");
-        break;
-      case Transition::Target::Break:
-        To = EndOf("BREAK");
-        break;
-      case Transition::Target::Goal:
-        To = EndOf("GOAL");
-        break;
-      }
+    for (const Transition &T : A.States[I].Transitions)
       Transitions.push_back(json::Object{{"from", static_cast<int64_t>(I)},
-                                         {"to", static_cast<int64_t>(To)},
+                                         {"to", TargetOf(T)},
                                          {"text", utf8(transitionLabel(T))}});
-    }
   return json::Object{{"name", utf8(A.Name)},
                       {"initial", static_cast<int64_t>(A.Initial)},
                       {"states", std::move(States)},
@@ -193,20 +156,11 @@ json::Object automatonJSON(const Automaton &A) {
 
 json::Array automata(ArrayRef<std::string> PluginArgs) {
   json::Array Result;
-  for (StringRef Arg : PluginArgs) {
-    SourceText Text;
-    if (Arg.consume_front("property=")) {
-      if (auto Buffer = propertyText(Arg))
-        Text.Buffers.push_back(std::move(Buffer));
-    } else if (Arg.consume_front("automaton=")) {
-      if (auto Buffer = readTextFile(Arg))
-        Text.Buffers.push_back(std::move(*Buffer));
-    }
-    if (Text.Buffers.empty())
-      continue;
-    for (const Automaton &A : parseAutomata(Text).Automata)
-      Result.push_back(automatonJSON(A));
-  }
+  for (StringRef Arg : PluginArgs)
+    if (const bool IsFile = Arg.consume_front("automaton=");
+        IsFile || Arg.consume_front("property="))
+      for (const Automaton &A : parseProperty(Arg, IsFile).Automata)
+        Result.push_back(automatonJSON(A));
   return Result;
 }
 
@@ -235,9 +189,8 @@ json::Array claims(const ReportedProgram &P) {
 std::set<std::string> mentioned(const json::Array &Steps, StringRef Key) {
   std::set<std::string> Names;
   for (const json::Value &Step : Steps)
-    if (const json::Object *O = Step.getAsObject())
-      if (auto Name = O->getString(Key))
-        Names.insert(Name->str());
+    if (auto Name = Step.getAsObject()->getString(Key))
+      Names.insert(Name->str());
   return Names;
 }
 
@@ -247,25 +200,18 @@ std::set<std::string> mentioned(const json::Array &Steps, StringRef Key) {
 json::Array controlFlow(const ReportedProgram &P, const json::Array &Steps,
                         const TemporaryDirectory &Dir) {
   constexpr size_t MaxLocations = 800, MaxInAll = 50000;
-  json::Array Result;
-  Expected<json::Value> Parsed =
-      json::parse(runPlugin(P, inputPluginArgs(P.PluginArgs), {"dump-cfa=json"},
-                            Dir.file("cfa.json")));
-  if (!Parsed) {
-    consumeError(Parsed.takeError());
-    return Result;
-  }
-  json::Array *All = Parsed->getAsArray();
+  auto Parsed = expectedToOptional(
+      json::parse(runPluginOnInputs(P, "dump-cfa=json", Dir.file("cfa.json"))));
+  json::Array *All = Parsed ? Parsed->getAsArray() : nullptr;
   if (!All)
-    return Result;
+    return json::Array();
   std::set<std::string> Entered = mentioned(Steps, "function");
   size_t Sum = 0;
   for (bool WasEntered : {true, false})
     for (json::Value &Each : *All) {
       json::Object *C = Each.getAsObject();
       const json::Array *Locations = C ? C->getArray("locations") : nullptr;
-      auto Name = C ? C->getString("function") : decltype(C->getString(""))();
-      if (!Locations || !Name || Entered.count(Name->str()) != WasEntered)
+      if (!Locations || Entered.count(textOf(*C, "function")) != WasEntered)
         continue;
       size_t Count = Locations->size();
       if (Count > MaxLocations || Sum + Count > MaxInAll) {
@@ -331,17 +277,15 @@ std::string renderPage(const Compilation &Source,
                                                          : R.Property};
   json::Object Result = asJSON(R, /*IsForPage=*/true);
   json::Array Steps;
-  for (json::Value &Each : stepsOf(R.Alarm)) {
-    const json::Object &Step = *Each.getAsObject();
+  for (json::Object &Step : stepsOf(R.Alarm)) {
     const std::string Automaton = textOf(Step, "automaton");
     if (textOf(Step, "kind") == "violation" ||
         (!isModelCode(textOf(Step, "file")) &&
          (P.Only.empty() || Automaton.empty() || Automaton == P.Only)))
-      Steps.push_back(std::move(Each));
+      Steps.push_back(std::move(Step));
   }
   std::set<std::string> Mentioned = mentioned(Steps, "file");
-  for (const std::string &File : P.Source.Files)
-    Mentioned.insert(File);
+  Mentioned.insert(P.Source.Files.begin(), P.Source.Files.end());
   addFilesOf(Result, Mentioned);
   json::Array CFAs = controlFlow(P, Steps, Dir);
 
@@ -353,8 +297,8 @@ std::string renderPage(const Compilation &Source,
       {"property", utf8(R.Property)},
       {"engine", utf8(R.Engine)},
       {"seconds", R.Engine.empty() ? "" : seconds(R.Seconds)},
-      {"files", rows(P.Source.Files)},
-      {"notes", rows(R.noteTexts())},
+      {"files", textArray(P.Source.Files)},
+      {"notes", textArray(R.noteTexts())},
       {"claims", claims(P)},
       {"traced", !R.Alarm.Trace.empty()},
       {"steps", std::move(Steps)},
@@ -384,13 +328,13 @@ std::string renderOverview(json::Array Results, ArrayRef<std::string> Files,
   for (const auto &[Path, Each] : Spellings)
     if (const std::string Text = readRegularFile(Path); !Text.empty())
       Sources.push_back(json::Object{{"file", utf8(relativeTo(Base, Path))},
-                                     {"names", rows(Each)},
+                                     {"names", textArray(Each)},
                                      {"text", utf8(Text)}});
   return pageOf(report_index_html, report_index_js,
                 json::Object{{"results", std::move(Results)},
                              {"sources", std::move(Sources)},
                              {"assumptions", utf8(Assumptions)},
-                             {"files", rows(Files)}});
+                             {"files", textArray(Files)}});
 }
 
 } // namespace transver

@@ -14,10 +14,6 @@ using namespace llvm;
 
 namespace transver {
 
-static json::Array asTexts(ArrayRef<std::string> Texts) {
-  return json::Array(map_range(Texts, utf8));
-}
-
 static void addText(json::Object &To, StringRef Key, StringRef Text) {
   if (!Text.empty())
     To[Key] = utf8(Text);
@@ -116,7 +112,7 @@ json::Object asJSON(const PropertyResult &R, bool IsForPage) {
   json::Object O{{"property", utf8(R.Property)},
                  {"finds", utf8(labelOfProperty(R.Property))},
                  {"verdict", nameOf(R.S)},
-                 {"notes", asTexts(R.noteTexts())}};
+                 {"notes", textArray(R.noteTexts())}};
   addDetails(R, IsForPage, O);
   if (!R.Engine.empty()) {
     O["engine"] = R.Engine;
@@ -126,7 +122,7 @@ json::Object asJSON(const PropertyResult &R, bool IsForPage) {
     O["confirmed_by"] = R.SecondProver->empty() ? json::Value(nullptr)
                                                 : json::Value(*R.SecondProver);
   if (R.S == IsTrue && !R.Assumes.empty())
-    O["assumptions"] = asTexts(R.Assumes);
+    O["assumptions"] = textArray(R.Assumes);
   for (const Precondition &Each : R.Preconditions)
     append(O, "preconditions",
            json::Object{{"condition", utf8(Each.Condition)},

@@ -145,7 +145,7 @@ json::Object asJSON(const LoopResult &L) {
   O["lastLine"] = L.LastLine;
   if (L.isRanked()) {
     O["ranking"] = utf8(L.Ranking);
-    O["assumptions"] = json::Array(map_range(L.Assumes, utf8));
+    O["assumptions"] = textArray(L.Assumes);
   } else {
     O["suspicion"] = L.Suspicion;
     O["path"] = json::Array(map_range(L.Path, [](const LoopNote &Step) {

@@ -3,17 +3,15 @@
 
 #include "driver/report/RegressionTest.h"
 #include "driver/execution/Sanitizers.h"
-#include "driver/portfolio/Models.h"
+#include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "shared/LineMarker.h"
 #include "shared/OwnFiles.h"
 #include "shared/Shell.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/ScopeExit.h"
-#include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/raw_ostream.h"
 #include <unistd.h>
@@ -46,17 +44,13 @@ std::string mainForEntry(const CheckRequest &Request,
   const std::string Program = Dir.file("program-for-test.c");
   if (!transformAgain(ProgramOptions(Request), Plain, {}, Program))
     return "";
-  auto Text = MemoryBuffer::getFile(Program);
-  StringRef Rest =
-      Text ? (*Text)->getBuffer().split("\"<models>/entry\" 3\n").second : "";
+  const std::string Text = readTrustedFile(Program);
   std::string Main;
-  while (!Rest.empty()) {
-    StringRef Line;
-    std::tie(Line, Rest) = Rest.split('\n');
+  for (const StringRef Line :
+       split(StringRef(Text).split("\"<models>/entry\" 3\n").second, '\n'))
     if (!parseLineMarker(Line) && !Line.contains("__transver_need") &&
         !Line.trim().empty() && Line.trim() != ";")
       Main += Line.trim(" ").str() + "\n";
-  }
   return Main;
 }
 
@@ -111,25 +105,6 @@ std::string inputs(const InstrumentedProgram &P, const Verdict &V,
 
 } // namespace
 
-std::string includeFrom(StringRef Test, StringRef File) {
-  SmallString<256> From(Test), To(File);
-  for (SmallString<256> *Path : {&From, &To}) {
-    (void)sys::fs::make_absolute(*Path);
-    sys::path::remove_dots(*Path, /*remove_dot_dot=*/true);
-  }
-  sys::path::remove_filename(From);
-  auto A = sys::path::begin(From), B = sys::path::begin(To);
-  const auto EndA = sys::path::end(From), EndB = sys::path::end(To);
-  while (A != EndA && B != EndB && *A == *B)
-    ++A, ++B;
-  std::string Path;
-  for (; A != EndA; ++A)
-    Path += "../";
-  for (bool IsFirst = true; B != EndB; ++B, IsFirst = false)
-    Path += (IsFirst ? "" : "/") + B->str();
-  return Path;
-}
-
 bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
                const TemporaryDirectory &Dir, StringRef Path,
                const Verdict &V) {
@@ -137,22 +112,23 @@ bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
     outs() << "  no test is written: " << Reason << '\n';
     return true;
   };
+  const auto OnlyCommand = [&](StringRef Reason) {
+    return None(V.Reproducer.empty()
+                    ? Reason
+                    : "use the command below to reproduce the violation");
+  };
   if (V.S != IsFalse)
     return None("there is no violation");
   if (!V.Confirmed)
     return None("the violation was not confirmed by replay");
   const bool HasEntry = Request.hasEntry();
   if (V.Run.Was && !V.Run.Was->Arguments.empty())
-    return None(V.Reproducer.empty()
-                    ? "the program needs arguments"
-                    : "use the command below to reproduce the violation");
+    return OnlyCommand("the program needs arguments");
   for (const Event &E : V.Alarm.Events)
     if (isInput(E) && !HasEntry &&
         (!E.Where.Within.empty() || !E.Where.Variable.empty()))
-      return None(
-          V.Reproducer.empty()
-              ? "the violation depends on library calls or uninitialized values"
-              : "use the command below to reproduce the violation");
+      return OnlyCommand(
+          "the violation depends on library calls or uninitialized values");
   std::string Program;
   for (const std::string &File : Request.Files)
     Program += readTrustedFile(File);
@@ -183,7 +159,8 @@ bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
   if (HasEntry)
     Text += "#define main main_of_program\n";
   for (const std::string &File : Request.Files) {
-    const std::string Header = includeFrom(Path, File);
+    const std::string Header = pathBetween(
+        sys::path::parent_path(absolutePath(Path, "")), absolutePath(File, ""));
     if (StringRef(Header).find_first_of("\"\n\r") != StringRef::npos)
       return None("#include cannot spell the path of the program");
     Text += "#include \"" + Header + "\"\n";
@@ -205,19 +182,13 @@ bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
   const std::string Tried = Dir.file("test"), Log = Dir.file("test.log");
   std::vector<std::string> Compile = {P.T.Clang, "-w"};
   append_range(Compile, Flags);
-  Compile.insert(Compile.end(), Request.ClangFlags.begin(),
-                 Request.ClangFlags.end());
+  append_range(Compile, Request.ClangFlags);
   Compile.insert(Compile.end(), {New, "-o", Tried});
-  const auto Within = [](int Seconds) {
-    return Limits{Clock::now() + std::chrono::seconds(Seconds), 0, nullptr, 0};
-  };
-  if (!runProcess(Compile, "", Log, Within(30)).exitedWith(0))
+  if (!runProcess(Compile, "", Log, {after(30)}).exitedWith(0))
     return None("the program cannot be compiled with its inputs in one file");
-  Session S(P.T, Dir.path(), Within(10));
+  Session S(P.T, Dir.path(), Limits{after(10)});
   if (S.runProgram({Tried}, {}, 5, /*HasShadow=*/true).exitedWith(0))
-    return None(V.Reproducer.empty()
-                    ? "no sanitizer detects this violation"
-                    : "use the command below to reproduce the violation");
+    return OnlyCommand("no sanitizer detects this violation");
   if (std::error_code Error = sys::fs::rename(New, Path))
     return reportFailure("cannot write '" + Path + "': " + Error.message());
   outs() << "  test: " << Path << '\n';

@@ -15,9 +15,6 @@
 
 namespace transver {
 
-/// Returns the path of \p File relative to the directory of \p Test.
-std::string includeFrom(llvm::StringRef Test, llvm::StringRef File);
-
 /// Writes a regression test for the violation \p V to \p Path. The test is run
 /// first; if it does not fail, no file is written and the reason is printed.
 /// Returns false on an I/O error.

@@ -6,6 +6,7 @@
 #include "driver/replay/Steps.h"
 #include "driver/report/LoopReport.h"
 #include "driver/report/Reports.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
 #include "shared/TextFile.h"
@@ -57,9 +58,7 @@ public:
   }
 
   json::Object at(StringRef File, int64_t Line = 0, int64_t Column = 0) {
-    SmallString<128> Path(File);
-    (void)sys::fs::make_absolute(Path);
-    sys::path::remove_dots(Path, /*remove_dot_dot=*/true);
+    const std::string Path = absolutePath(File, "");
     StringRef Rest = Path;
     json::Object Artifact;
     if (Rest.consume_front(Dir))
@@ -130,12 +129,7 @@ json::Object stepLocation(const json::Object &Step, Locator &P) {
   json::Object Location;
   if (int64_t Line = numberOf(Step, "line"))
     Location = P.at(textOf(Step, "file"), Line, numberOf(Step, "column"));
-  std::string Message;
-  if (const json::Array *Parts = Step.getArray("words"))
-    for (const json::Value &Part : *Parts)
-      if (auto Text = Part.getAsString())
-        Message += Text->str();
-  Location["message"] = message(Message);
+  Location["message"] = message(join(textsOf(Step, "words"), ""));
   return Location;
 }
 
@@ -150,16 +144,13 @@ json::Array asCodeFlows(json::Array Locations) {
 json::Array codeFlows(const PropertyResult &V, Locator &P) {
   json::Array Locations;
   int64_t Depth = 0;
-  for (const json::Value &Each : stepsOf(V.Alarm)) {
-    const json::Object &Step = *Each.getAsObject();
+  for (const json::Object &Step : stepsOf(V.Alarm)) {
     const std::string Kind = textOf(Step, "kind");
     if (isModelCode(textOf(Step, "file")))
       continue;
     json::Object State;
-    if (const json::Array *Values = Step.getArray("values"))
-      for (const json::Value &Value : *Values)
-        if (const json::Object *O = Value.getAsObject())
-          State[textOf(*O, "name")] = message(textOf(*O, "value"));
+    for (const json::Object *Value : objectsOf(Step, "values"))
+      State[textOf(*Value, "name")] = message(textOf(*Value, "value"));
     Depth = Kind == "left-out" ? 0 : Depth;
     json::Object Location{
         {"location", stepLocation(Step, P)},
@@ -196,7 +187,7 @@ void addStacks(const PropertyResult &V, Locator &P, json::Object &To) {
   }
   To["stacks"] = std::move(Stacks);
   json::Object &Bag = *To.getObject("properties");
-  Bag["calls"] = json::Array(map_range(V.Alarm.Calls, utf8));
+  Bag["calls"] = textArray(V.Alarm.Calls);
   Bag["reproducer"] = utf8(V.Reproducer);
 }
 
@@ -204,18 +195,16 @@ json::Object propertyBag(const PropertyResult &R) {
   json::Object Bag;
   for (const ResultDetail &D : R.details())
     Bag[D.Key] = utf8(D.Text);
-  Bag["assumptions"] =
-      R.S == IsTrue ? json::Array(map_range(R.Assumes, utf8)) : json::Array();
+  Bag["assumptions"] = R.S == IsTrue ? textArray(R.Assumes) : json::Array();
   return Bag;
 }
 
 /// Returns the location of the call in \p Function that leads to the violation \p V.
 std::optional<json::Object> failingCall(StringRef Function,
                                         const PropertyResult &V, Locator &P) {
-  const json::Array Steps = stepsOf(V.Alarm);
-  for (const json::Value &Each : reverse(Steps))
-    if (const json::Object &Step = *Each.getAsObject();
-        textOf(Step, "function") == Function) {
+  const std::vector<json::Object> Steps = stepsOf(V.Alarm);
+  for (const json::Object &Step : reverse(Steps))
+    if (textOf(Step, "function") == Function) {
       if (textOf(Step, "kind") != "call")
         break;
       return P.at(textOf(Step, "file"), numberOf(Step, "line"),
@@ -228,8 +217,6 @@ json::Object violation(const TargetResult &Target, const PropertyResult &V,
                        Rules &Known, Locator &P) {
   json::Object Found{{"level", V.Confirmed ? "error" : "warning"},
                      {"properties", propertyBag(V)}};
-  const bool HasPlace =
-      !V.Alarm.Events.empty() && V.Alarm.Events.back().Where.Line;
   std::string Rule = V.Property, Text;
   json::Object Where = P.at(Target.File);
   json::Array Related;
@@ -240,7 +227,7 @@ json::Object violation(const TargetResult &Target, const PropertyResult &V,
     // violation under that more specific name.
     if (propertyText(E.Automaton))
       Rule = E.Automaton;
-    if (HasPlace) {
+    if (E.Where.Line) {
       Where = P.at(E.Where.File, E.Where.Line, E.Column);
       if (!E.Where.Function.empty())
         Where["logicalLocations"] = logicalLocations(E.Where);

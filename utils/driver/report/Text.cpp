@@ -65,28 +65,15 @@ static void printUnprovedChecks(const PropertyResult &R, StringRef Prefix,
   }
 }
 
-static void printDetail(const ResultDetail &D, unsigned Indent,
-                        raw_ostream &OS) {
-  OS.indent(Indent) << styled(OS, TextStyle::Bold, D.Label + ": ") << D.Text
-                    << '\n';
-}
-
-static void printOverviewDetails(const PropertyResult &R, unsigned Indent,
-                                 raw_ostream &OS) {
-  for (const ResultDetail &D : R.details())
-    if (D.IsInOverview)
-      printDetail(D, Indent, OS);
-}
-
-static void printOtherDetails(const PropertyResult &R, unsigned Indent,
-                              raw_ostream &OS) {
+static void printDetails(const PropertyResult &R, unsigned Indent,
+                         raw_ostream &OS) {
   if (R.S == IsUnknown && R.Tested.Executions)
     OS.indent(Indent) << formatv(
         "tested with {0:N} executions, which covered {1:N} edges\n",
         R.Tested.Executions, R.Tested.Edges);
   for (const ResultDetail &D : R.details())
-    if (!D.IsInOverview)
-      printDetail(D, Indent, OS);
+    OS.indent(Indent) << styled(OS, TextStyle::Bold, D.Label + ": ") << D.Text
+                      << '\n';
 }
 
 std::string headline(const PropertyResult &R, bool UsesCompetitionWords) {
@@ -108,8 +95,7 @@ void printResult(const CheckRequest &Request, const PropertyResult &R,
   printText(R.Alarm, !R.Reproducer.empty(), OS);
   if (R.S == IsUnknown)
     printUnprovedChecks(R, "  ", /*MaxSites=*/10, OS);
-  printOverviewDetails(R, 2, OS);
-  printOtherDetails(R, 2, OS);
+  printDetails(R, 2, OS);
   if (R.S == IsTrue && !describeExcluded(Request).empty())
     OS << "  not checked: " << describeExcluded(Request) << '\n';
   if (!R.PagePath.empty() && R.PagePath != "-")
@@ -132,7 +118,7 @@ static void printAdvice(const TargetResult &Target) {
   if (Closest && Target.status() == IsFalse && !stopSignal())
     outs() << "next step: fix the violation and check again\n";
   else if (Closest)
-    printOtherDetails(*Closest, 0, outs());
+    printDetails(*Closest, 0, outs());
 }
 
 void printSummary(const CheckRequest &Request, const TargetResult &Target) {
@@ -161,7 +147,6 @@ void printSummary(const CheckRequest &Request, const TargetResult &Target) {
            << '\n';
     for (const PropertyResult &R : Row.Properties)
       printPreconditions(R, Width, outs());
-    printOverviewDetails(Row.worst(), Width, outs());
   }
   for (const std::string &Each : Target.assumptions())
     outs() << Each << '\n';
@@ -229,7 +214,6 @@ void printLibraryBug(const PropertyResult &R) {
   printCalls(R.Alarm.Calls, OS);
   if (!Similar.empty())
     OS << "  similar faults: " << join(Similar, ", ") << '\n';
-  printOverviewDetails(R, 2, OS);
   if (!R.Reproducer.empty())
     OS << "  reproducer: " << R.Reproducer << '\n';
 }
@@ -262,7 +246,6 @@ void FunctionPrinter::print(const TargetResult &F) {
     printFault(Summary, F.Name + ": ", Word, TextStyle::Error);
   else
     outs() << Line << '\n';
-  printOverviewDetails(F.worst(), 2, outs());
 }
 
 /// If a function is unknown, prints how much is proved and how to go on.

@@ -14,9 +14,7 @@ std::map<std::string, FileLines> readMarkedLines(StringRef Text) {
   std::map<std::string, FileLines> Files;
   FileLines *Current = nullptr;
   unsigned Line = 0;
-  while (!Text.empty()) {
-    StringRef Row;
-    std::tie(Row, Text) = Text.split('\n');
+  for (const StringRef Row : split(Text, '\n')) {
     if (const std::optional<LineMarker> Marker = parseLineMarker(Row)) {
       Line = Marker->Line;
       if (const std::string File = Marker->file(); !File.empty())
@@ -25,42 +23,34 @@ std::map<std::string, FileLines> readMarkedLines(StringRef Text) {
       continue;
     }
     if (Current && !Row.trim().empty())
-      Current->Lines[Line].push_back(Row.rtrim());
+      (*Current)[Line].push_back(Row.rtrim());
     ++Line;
   }
   return Files;
 }
 
-std::vector<WovenLine> wovenLines(const FileLines &Plain,
-                                  const FileLines &Woven) {
-  std::vector<WovenLine> Result;
-  for (const auto &[Line, Rows] : Woven.Lines) {
-    // The text of the line without instrumentation, with white space removed.
-    std::string Before;
-    auto Found = Plain.Lines.find(Line);
-    if (Found != Plain.Lines.end())
-      for (StringRef Row : Found->second)
-        Before += withoutBlanks(Row);
-    std::string All;
-    for (StringRef Row : Rows)
-      All += withoutBlanks(Row);
-    if (All == Before)
+json::Array wovenLines(const FileLines &Plain, const FileLines &Woven) {
+  json::Array Result;
+  for (const auto &[Line, Rows] : Woven) {
+    const std::string Source =
+        Plain.count(Line) ? withoutBlanks(join(Plain.at(Line), "")) : "";
+    if (withoutBlanks(join(Rows, "")) == Source)
       continue;
-    WovenLine W{Line, {}, {}, {}};
-    bool Stayed = Before.empty();
-    for (StringRef Row : Rows) {
-      if (!Stayed && withoutBlanks(Row) == Before)
-        Stayed = true;
+    // If the source line is a comment or blank, all inserted code is before it.
+    std::vector<std::string> Before, After;
+    bool Stays = false;
+    for (StringRef Row : Rows)
+      if (!Stays && withoutBlanks(Row) == Source)
+        Stays = true;
       else
-        (Stayed ? W.After : W.Before).push_back(Row.trim().str());
-    }
-    // If the source line is a comment or blank, show the inserted code before
-    // that line.
-    if (Before.empty())
-      std::swap(W.Before, W.After);
-    if (!Stayed)
-      std::swap(W.Before, W.Instead);
-    Result.push_back(std::move(W));
+        (Stays ? After : Before).push_back(Row.trim().str());
+    json::Object Change{{"line", Line}};
+    if (!Before.empty())
+      Change[Stays || Source.empty() ? "before" : "instead"] =
+          textArray(Before);
+    if (!After.empty())
+      Change["after"] = textArray(After);
+    Result.push_back(std::move(Change));
   }
   return Result;
 }

@@ -11,6 +11,7 @@
 #define TRANSVER_DRIVER_REPORT_WOVENSOURCE_H
 
 #include "llvm/ADT/StringRef.h"
+#include "llvm/Support/JSON.h"
 #include <map>
 #include <string>
 #include <vector>
@@ -18,27 +19,15 @@
 namespace transver {
 
 /// The output lines for one source file, by source line number.
-struct FileLines {
-  std::map<unsigned, std::vector<llvm::StringRef>> Lines;
-};
+using FileLines = std::map<unsigned, std::vector<llvm::StringRef>>;
 
 /// Splits \p Text by its line markers into files, omitting system headers.
 std::map<std::string, FileLines> readMarkedLines(llvm::StringRef Text);
 
-/// The instrumentation of one source line.
-struct WovenLine {
-  unsigned Line;
-  /// The code that was inserted before and after the unchanged source line.
-  std::vector<std::string> Before, After;
-  /// The code that replaces the source line; empty if the line itself is
-  /// unchanged.
-  std::vector<std::string> Instead;
-};
-
-/// Returns the lines in which \p Woven differs from the uninstrumented \p
-/// Plain.
-std::vector<WovenLine> wovenLines(const FileLines &Plain,
-                                  const FileLines &Woven);
+/// Returns an object for each `line` in which \p Woven differs from the
+/// uninstrumented \p Plain. It lists the code that is inserted `before` and `after`
+/// the unchanged source line, or that stands `instead` of it.
+llvm::json::Array wovenLines(const FileLines &Plain, const FileLines &Woven);
 
 } // namespace transver
 

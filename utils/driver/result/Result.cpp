@@ -26,8 +26,8 @@ std::string Remark::str() const {
 
 std::vector<ResultDetail> PropertyResult::details() const {
   std::vector<ResultDetail> All = {
-      {"command", "without TransVer", Reproducer, /*IsInOverview=*/false},
-      {"next_step", "next step", NextStep, /*IsInOverview=*/false},
+      {"command", "without TransVer", Reproducer},
+      {"next_step", "next step", NextStep},
   };
   erase_if(All, [](const ResultDetail &D) { return D.Text.empty(); });
   return All;

@@ -79,7 +79,6 @@ struct ResultDetail {
   llvm::StringRef Key;   ///< Its name in JSON and SARIF.
   llvm::StringRef Label; ///< What precedes it in text and HTML.
   std::string Text;
-  bool IsInOverview = true; ///< The terminal's lists of many results show it.
 };
 
 struct PropertyResult {
