@@ -6,7 +6,6 @@
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
-#include "driver/support/StringUtils.h"
 #include "shared/LineMarker.h"
 #include "shared/Wildcards.h"
 #include "clang/Basic/LangOptions.h"
