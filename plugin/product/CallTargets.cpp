@@ -142,10 +142,6 @@ bool CallTargets::startsThreadsOrHandlers(const UnitCFAs &Unit) {
 
 CallTargets::CallTargets(const UnitCFAs &Unit, UnitListener *Listener)
     : Unit(Unit), HasMain(Unit.isWholeProgram()) {
-  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
-    const FunctionDecl *F = Unit.Functions[I].Decl;
-    IndexOf[F->getCanonicalDecl()] = I;
-  }
   Collector C(Unit, Listener);
   C.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   SitesOf = std::move(C.SitesOf);
@@ -167,6 +163,7 @@ CallTargets::CallTargets(const UnitCFAs &Unit, UnitListener *Listener)
   CalledBack = Taken;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const FunctionDecl *F = Unit.Functions[I].Decl;
+    IndexOf[F->getCanonicalDecl()] = I;
     Alone.push_back(I);
     if (!HasMain && F->isExternallyVisible() &&
         !AddressTaken.count(F->getCanonicalDecl()))
@@ -203,11 +200,9 @@ bool CallTargets::mayCallBack(const FunctionDecl &F) {
 
 bool CallTargets::isEnteredFromOutside(unsigned I) const {
   const FunctionDecl *F = Unit.Functions[I].Decl;
-  if (F->hasAttr<ConstructorAttr>() || F->hasAttr<DestructorAttr>())
-    return true;
-  if (AddressTaken.count(F->getCanonicalDecl()))
-    return true;
-  return !HasMain && F->isExternallyVisible();
+  return F->hasAttr<ConstructorAttr>() || F->hasAttr<DestructorAttr>() ||
+         AddressTaken.count(F->getCanonicalDecl()) ||
+         (!HasMain && F->isExternallyVisible());
 }
 
 } // namespace transver

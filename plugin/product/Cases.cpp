@@ -33,20 +33,18 @@ void addCases(const Trigger &T, TriggerCase From,
   llvm::SmallVector<TriggerCase, 4> Left;
   addCases(*T.Operands[0], From, Matches, MayNegate, Left);
   for (TriggerCase &Case : Left) {
-    if (T.K == Trigger::Kind::Not) {
-      bool Holds = !Case.Holds && (MayNegate || isOnlyTests(*T.Operands[0]));
+    // An operand that is negated or has failed binds nothing.
+    if (T.K == Trigger::Kind::Not ||
+        (T.K == Trigger::Kind::Or && !Case.Holds)) {
       auto Tests = std::move(Case.Alt.Tests);
-      Case.Alt = From.Alt; // A negated pattern binds nothing.
+      Case.Alt = From.Alt;
       Case.Alt.Tests = std::move(Tests);
-      Case.Holds = Holds;
+    }
+    if (T.K == Trigger::Kind::Not) {
+      Case.Holds = !Case.Holds && (MayNegate || isOnlyTests(*T.Operands[0]));
     } else if (Case.Holds == (T.K == Trigger::Kind::And)) {
       // The left operand of `&&` or `||` does not decide the result, so split
       // further on the right operand.
-      if (T.K == Trigger::Kind::Or) {
-        auto Tests = std::move(Case.Alt.Tests);
-        Case.Alt = From.Alt;
-        Case.Alt.Tests = std::move(Tests);
-      }
       addCases(*T.Operands[1], std::move(Case), Matches, MayNegate, Into);
       continue;
     }

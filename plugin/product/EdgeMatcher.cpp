@@ -167,28 +167,6 @@ findStatementStarts(const CFA &C, const ASTContext &Context) {
   return Found;
 }
 
-/// Determines which expression values of a function are discarded.
-class Discards {
-public:
-  explicit Discards(const FunctionDecl &F) : F(F) {}
-
-  /// True if the value of E's expression is unused.
-  bool isUnused(const Edge &E) {
-    if (!isDiscarded(cast<Expr>(E.Op.Node), E.Statement))
-      return false;
-    if (!KnowsValues)
-      valuesOfStatementExpressions(F.getBody(), Values);
-    KnowsValues = true;
-    return !Values.count(E.Statement);
-  }
-
-private:
-  const FunctionDecl &F;
-  bool KnowsValues = false;
-  /// The last statements of GNU statement expressions, whose values are used.
-  llvm::DenseSet<const Stmt *> Values;
-};
-
 /// Matches the triggers of one automaton against the edges of one function.
 class EdgeMatcher {
 public:
@@ -197,7 +175,7 @@ public:
       : Instance(C, Unit.Wanted.Loops), Unit(Unit), Context(Unit.Context),
         A(*O.A), OwnAllocation(O.OwnAllocation), C(C), Text(Context),
         Required(Possible.requirements()), InModel(isModelCode(*C.Function)),
-        OnlyCalls(InModel && takesNoMemory(*C.Function)), Values(*C.Function) {
+        OnlyCalls(InModel && takesNoMemory(*C.Function)) {
     if (A.usesCPAcheckerSemantics())
       Observed.emplace(A, *C.Function, Context);
   }
@@ -232,6 +210,14 @@ public:
         continue;
       SeesEdges = Observed && T.Place == Placement::Default;
       bool Certain = false;
+      const auto Take = [&](Alternative &Alt) {
+        if ((T.Where && !testTypes(*T.Where, Alt.Bound, Unit)) ||
+            isBefore(T, E, Alt) == (At == Event::After))
+          return;
+        complete(T, S, E, Alt);
+        Certain |= !Alt.isGuarded();
+        Found.push_back(std::move(Alt));
+      };
       if (Required.Tests && mentions(*T.When, Trigger::Kind::Test)) {
         llvm::SmallVector<TriggerCase, 1> Cases;
         addCases(
@@ -240,23 +226,13 @@ public:
               return matches(Part, E, Alt);
             },
             mayNegate(E), Cases);
-        for (TriggerCase &Case : Cases) {
-          // A trigger that only tests automaton variables applies to every edge
-          // that `TRUE` matches.
-          if (!Case.Holds || !(Case.Matched || isAnyEdge(E.Op)) ||
-              !fires(T, E, At != Event::After, Case.Alt))
-            continue;
-          complete(T, S, E, Case.Alt);
-          Certain |= !Case.Alt.isGuarded();
-          Found.push_back(std::move(Case.Alt));
-        }
-      } else {
-        Alternative Alt;
-        if (!matches(*T.When, E, Alt) || !fires(T, E, At != Event::After, Alt))
-          continue;
-        complete(T, S, E, Alt);
-        Certain = !Alt.isGuarded();
-        Found.push_back(std::move(Alt));
+        // A trigger that only tests automaton variables applies to every edge
+        // that `TRUE` matches.
+        for (TriggerCase &Case : Cases)
+          if (Case.Holds && (Case.Matched || isAnyEdge(E.Op)))
+            Take(Case.Alt);
+      } else if (Alternative Alt; matches(*T.When, E, Alt)) {
+        Take(Alt);
       }
       if (S.UseFirst && Certain)
         break;
@@ -265,16 +241,6 @@ public:
   }
 
 private:
-  /// Given that the trigger of \p T matches, returns true if its WHERE clause
-  /// holds and its action belongs before \p E (if \p Before is true) or after
-  /// \p E (otherwise).
-  bool fires(const Transition &T, const Edge &E, bool Before,
-             Alternative &Alt) {
-    if (T.Where && !testTypes(*T.Where, Alt.Bound, Unit))
-      return false;
-    return Before == isBefore(T, E, Alt);
-  }
-
   /// Stores the transition \p T in \p Alt. If \p T fires at the start or end of
   /// the program, also adds the run-time conditions for that: main is not
   /// called recursively, or an indirect call invokes a function like exit().
@@ -502,15 +468,22 @@ private:
     return Place.isValid() ? Place.getLine() : 0;
   }
 
+  /// True if the value of E's expression is unused.
+  bool isUnused(const Edge &E) {
+    if (!isDiscarded(cast<Expr>(E.Op.Node), E.Statement))
+      return false;
+    if (!Values)
+      valuesOfStatementExpressions(C.Function->getBody(), Values.emplace());
+    return !Values->count(E.Statement);
+  }
+
   bool matchPattern(const CPattern &P, const Edge &E, Alternative &Alt) {
     if (P.K == CPattern::Kind::Expression && isAccessPattern(*P.Expr)) {
       const Expr *LValue = accessedBy(*P.Expr, E.Op);
       if (!LValue)
         return false;
-      Alt.Bound.clear();
-      Alt.Bound.resize(1);
-      Alt.Bound[0].E = cast<Expr>(E.Op.Node);
-      Alt.Bound[0].IsDiscarded = Required.Use && Values.isUnused(E);
+      Alt.Bound = {Binding{cast<Expr>(E.Op.Node)}};
+      Alt.Bound[0].IsDiscarded = Required.Use && isUnused(E);
       return matchBound(*P.Expr->Operands[1], LValue, Context, Alt.Bound);
     }
     CallGuard Guard;
@@ -548,7 +521,8 @@ private:
   /// edges (Observed). It is false for transitions marked BEFORE or AFTER,
   /// which are matched against individual operations.
   bool SeesEdges = false;
-  Discards Values;
+  /// The last statements of GNU statement expressions, whose values are used.
+  std::optional<llvm::DenseSet<const Stmt *>> Values;
 };
 
 } // namespace
@@ -569,15 +543,14 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
     Beginnings = findStatementStarts(C, Unit.Context);
   auto AddReactions = [&](const Candidates::ByState &Among, EdgeId I,
                           Event At) {
-    bool Any = false;
+    const size_t Own = All.size();
     for (unsigned Q = 0; Q < Among.size(); ++Q) {
       std::vector<Alternative> Found =
           Matcher.alternatives(Q, Among[Q], C.Edges[I], At);
       if (Found.empty())
         continue;
-      if (!Any)
+      if (All.size() == Own)
         All.push_back({I, At, Matcher.Instance.Head, Matcher.Beginning, {}});
-      Any = true;
       All.back().ByState.resize(A.States.size());
       All.back().ByState[Q] = std::move(Found);
     }
@@ -592,12 +565,10 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
     const Location &From = C.Locations[E.From];
     const bool IterationBegins = beginsIteration(From);
     if (!Beginnings.empty() && From.Out.front() == I) {
-      auto Begins = Beginnings.find(E.From);
-      if (Begins != Beginnings.end())
-        for (const Stmt *S : Begins->second) {
-          Matcher.Beginning = S;
-          AddReactions(Among.Before, I, Event::Before);
-        }
+      for (const Stmt *S : Beginnings.lookup(E.From)) {
+        Matcher.Beginning = S;
+        AddReactions(Among.Before, I, Event::Before);
+      }
       Matcher.Beginning = nullptr;
     }
     if (From.Label && A.usesCPAcheckerSemantics())

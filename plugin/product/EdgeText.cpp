@@ -8,10 +8,6 @@ using namespace clang;
 
 namespace transver {
 
-std::string EdgeText::of(const Edge &E) const { return textOf(E, false); }
-
-std::string EdgeText::asWritten(const Edge &E) const { return textOf(E, true); }
-
 std::string EdgeText::textOf(const Edge &E, bool AsWritten) const {
   std::string Text;
   llvm::raw_string_ostream OS(Text);
@@ -68,7 +64,6 @@ std::string EdgeText::textOf(const Edge &E, bool AsWritten) const {
   default:
     break;
   }
-  OS.flush();
   return Text;
 }
 

@@ -15,9 +15,9 @@ class EdgeText {
 public:
   explicit EdgeText(clang::ASTContext &Context) : Context(Context) {}
   /// Pretty-prints E, with macros expanded.
-  std::string of(const Edge &E) const;
+  std::string of(const Edge &E) const { return textOf(E, false); }
   /// Returns E as it is spelled in the source file.
-  std::string asWritten(const Edge &E) const;
+  std::string asWritten(const Edge &E) const { return textOf(E, true); }
 
 private:
   std::string textOf(const Edge &E, bool AsWritten) const;

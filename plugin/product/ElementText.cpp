@@ -124,7 +124,6 @@ std::unique_ptr<CExpr> ElementText::convert(const Expr *E) {
   std::string Text;
   llvm::raw_string_ostream OS(Text);
   E->printPretty(OS, nullptr, Context.getPrintingPolicy());
-  OS.flush();
   return leaf(CExpr::Kind::Name, std::move(Text));
 }
 

@@ -340,9 +340,7 @@ bool namesFunction(const CExpr &Callee, const FunctionDecl &F) {
 bool matchExpr(const CExpr &Pattern, const Expr *E, ASTContext &Context,
                Bindings &Bound, CallGuard *Guard,
                const CallExpr *OwnAllocation) {
-  Bound.clear();
-  Bound.resize(1);
-  Bound[0].E = E;
+  Bound = {Binding{E}};
   return Matcher(Context, Bound, Guard, OwnAllocation).match(Pattern, E);
 }
 
@@ -442,13 +440,11 @@ static bool matchConversion(const CExpr &X, const Operation &Op,
   // The intermediate result of a compound assignment has no AST node to
   // capture.
   const CExpr &Operand = *X.Operands[1];
-  if (Operand.K == CExpr::Kind::Any) {
-    Bound.clear();
-    Bound.resize(1);
-  } else if (!Made.Operator.empty() ||
-             !matchExpr(Operand, Made.Left, Context, Bound, nullptr)) {
+  if (Operand.K == CExpr::Kind::Any)
+    Bound = {Binding()};
+  else if (!Made.Operator.empty() ||
+           !matchExpr(Operand, Made.Left, Context, Bound, nullptr))
     return false;
-  }
   Bound[0].E = Node;
   Bound[0].IsConversion = true;
   return true;
@@ -462,10 +458,8 @@ bool matchPattern(const CPattern &P, const Operation &Op, ASTContext &Context,
   };
   switch (P.K) {
   case CPattern::Kind::Return: {
-    if (Op.K != Operation::Kind::FunctionReturn)
-      return false;
     const auto *R = dyn_cast_or_null<ReturnStmt>(Op.Node);
-    if (!R)
+    if (Op.K != Operation::Kind::FunctionReturn || !R)
       return false;
     if (!P.Expr)
       return !R->getRetValue();

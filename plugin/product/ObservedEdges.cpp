@@ -215,8 +215,7 @@ bool ObservedEdges::matchUpdate(const CExpr &P, const Expr &E,
   auto Matches = [&](const CExpr &Part, const Expr *Operand) {
     return matchBound(Part, Operand, Context, Bound);
   };
-  Bound.assign(1, {});
-  Bound[0].E = &E;
+  Bound = {Binding{&E}};
   const Expr *Written = nullptr, *Left = nullptr, *Right = nullptr;
   StringRef Operator;
   if (const auto *U = dyn_cast<UnaryOperator>(&E);

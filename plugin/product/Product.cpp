@@ -35,15 +35,12 @@ bool Site::anyAlternative(
 
 UnitCFAs::UnitCFAs(ASTContext &Context) : Context(Context) {
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D))
-      if (F->doesThisDeclarationHaveABody())
-        Functions.push_back({F, nullptr});
-  for (unsigned I = 0; I < Functions.size(); ++I) {
-    Index[Functions[I].Decl] = I;
-    HasMain |= Functions[I].Decl->isMain();
-  }
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D)) {
+      if (F->doesThisDeclarationHaveABody()) {
+        Index[F] = Functions.size();
+        Functions.push_back({F, nullptr});
+        HasMain |= F->isMain();
+      }
       CallsMain |= F->isMain() && F->isReferenced();
       HasExitHandlers |=
           F->hasAttr<DestructorAttr>() ||
@@ -191,17 +188,15 @@ std::vector<Reaction> reactionsAtEnd(const Automaton &A) {
   return All;
 }
 
-namespace {
-
-bool sameAlternatives(const std::vector<Alternative> &A,
-                      const std::vector<Alternative> &B) {
-  if (A.size() != B.size())
-    return false;
-  for (size_t I = 0; I < A.size(); ++I)
-    if (A[I].T != B[I].T || A[I].Tests != B[I].Tests)
-      return false;
-  return true;
+bool sameAlternatives(llvm::ArrayRef<Alternative> A,
+                      llvm::ArrayRef<Alternative> B) {
+  return std::equal(A.begin(), A.end(), B.begin(), B.end(),
+                    [](const Alternative &X, const Alternative &Y) {
+                      return X.T == Y.T && X.Tests == Y.Tests;
+                    });
 }
+
+namespace {
 
 /// Builds the instrumentation site for the transitions \p R at the edge \p E,
 /// keeping only those of the automaton states \p States that can reach it. The
@@ -223,17 +218,13 @@ Site makeSite(unsigned Automaton, const Edge &E, EdgeReactions &R,
       SomeDoNothing = true;
       continue;
     }
-    Reaction *Same = nullptr;
-    for (Reaction &Other : S.Reactions)
-      if (sameAlternatives(Other.Alternatives, R.ByState[Q]))
-        Same = &Other;
-    if (Same) {
+    const auto Same = llvm::find_if(S.Reactions, [&](const Reaction &Other) {
+      return sameAlternatives(Other.Alternatives, R.ByState[Q]);
+    });
+    if (Same != S.Reactions.end())
       Same->States.push_back(Q);
-      continue;
-    }
-    Reaction &Own = S.Reactions.emplace_back();
-    Own.States.push_back(Q);
-    Own.Alternatives = std::move(R.ByState[Q]);
+    else
+      S.Reactions.push_back({{unsigned(Q)}, std::move(R.ByState[Q])});
   }
   assert(llvm::none_of(S.Reactions,
                        [](const Reaction &Each) {
@@ -243,13 +234,6 @@ Site makeSite(unsigned Automaton, const Edge &E, EdgeReactions &R,
          "a reaction is empty");
   S.Dynamic = S.Reactions.size() > 1 || (SomeDoNothing && !S.Reactions.empty());
   return S;
-}
-
-/// Returns true if there is no need to compute which states of \p A reach each
-/// edge. That is the case if \p A has only one state, or has one instance per
-/// loop or function, each of which tracks its state at run time.
-bool needsNoReachability(const Automaton &A) {
-  return A.States.size() == 1 || A.isPerLoopOrFunction();
 }
 
 } // namespace
@@ -265,17 +249,17 @@ void buildProduct(
   for (const Observation &O : Automata)
     Possible.emplace_back(*O.A);
   bool KeepCFAs = false;
-  // A state variable is needed if code in other units, or code that runs after
-  // the exit handlers, must read the automaton's state.
-  for (unsigned A = 0; A < Automata.size(); ++A)
-    NeedsState[A] = Automata[A].A->States.size() > 1 &&
-                    !Automata[A].A->isPerLoopOrFunction() &&
-                    (Unit.IsPart || (Unit.HasExitHandlers &&
-                                     !reactionsAtEnd(*Automata[A].A).empty()));
   for (unsigned A = 0; A < Automata.size(); ++A) {
-    if (needsNoReachability(*Automata[A].A))
+    // The reachable states do not matter if there is only one, or if each loop or
+    // function has an instance, which tracks its state at run time.
+    const Automaton &Own = *Automata[A].A;
+    if (Own.States.size() == 1 || Own.isPerLoopOrFunction())
       continue;
-    Reach[A] = std::make_unique<Reachability>(Unit, Unit.calls(), Automata[A]);
+    // A state variable is needed if code in other units, or code that runs after
+    // the exit handlers, must read the automaton's state.
+    NeedsState[A] =
+        Unit.IsPart || (Unit.HasExitHandlers && !reactionsAtEnd(Own).empty());
+    Reach[A] = std::make_unique<Reachability>(Unit, Automata[A]);
     KeepCFAs = true;
   }
 
@@ -295,12 +279,10 @@ void buildProduct(
       for (unsigned Number = 0; Number < Reactions.size(); ++Number) {
         EdgeReactions &R = Reactions[Number];
         const Edge &E = C.Edges[R.Edge];
-        llvm::SmallBitVector States(Automata[A].A->States.size());
-        if (Reach[A])
-          States = Reach[A]->statesAt(I, Number);
-        else
-          States.set();
-        Site S = makeSite(A, E, R, States);
+        Site S = makeSite(A, E, R,
+                          Reach[A] ? Reach[A]->statesAt(I, Number)
+                                   : llvm::SmallBitVector(
+                                         Automata[A].A->States.size(), true));
         if (S.Reactions.empty())
           continue;
         // Instrument the start of an iteration only once, at the first of the

@@ -61,6 +61,10 @@ struct Alternative {
   bool AtLoopEntry = false;
 };
 
+/// True if \p A and \p B take the same transitions after the same tests.
+bool sameAlternatives(llvm::ArrayRef<Alternative> A,
+                      llvm::ArrayRef<Alternative> B);
+
 /// What an automaton does at an edge when it is in one of States.
 struct Reaction {
   llvm::SmallVector<unsigned, 2> States;

@@ -8,9 +8,8 @@ using namespace clang;
 
 namespace transver {
 
-Reachability::Reachability(UnitCFAs &Unit, const CallTargets &Calls,
-                           const Observation &O)
-    : Unit(Unit), Calls(Calls), A(*O.A), N(O.A->States.size()) {
+Reachability::Reachability(UnitCFAs &Unit, const Observation &O)
+    : Unit(Unit), Calls(Unit.calls()), A(*O.A), N(O.A->States.size()) {
   Functions.resize(Unit.Functions.size());
   Candidates Possible(*O.A);
   for (unsigned I = 0; I < Functions.size(); ++I) {
@@ -107,18 +106,15 @@ void Reachability::findSteps(unsigned I) {
   for (unsigned R = 0; R < F.Reactions.size(); ++R) {
     Step &S = All[F.Reactions[R].Edge];
     if (S.Begin == S.End)
-      S.Begin = S.Middle = R;
+      S.Begin = R;
     S.End = R + 1;
-    if (F.Reactions[R].At != Event::After)
-      S.Middle = R + 1;
   }
   for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
     Step &S = All[Id];
     const Edge &E = C.Edges[Id];
-    const auto *Call =
-        E.Op.K == Operation::Kind::Call ? cast<CallExpr>(E.Op.Node) : nullptr;
-    if (!Call)
+    if (E.Op.K != Operation::Kind::Call)
       continue;
+    const auto *Call = cast<CallExpr>(E.Op.Node);
     llvm::ArrayRef<unsigned> Targets = Calls.targets(Call, S.Passes);
     if (Targets.empty())
       continue;
@@ -217,13 +213,9 @@ Reachability::Set Reachability::call(const Step &S, Set States) {
 
 Reachability::Set Reachability::over(const PerFunction &F, const Step &S,
                                      Set States) {
-  for (unsigned R = S.Begin; R < S.Middle; ++R)
+  for (unsigned R = S.Begin; R < S.End; ++R)
     States = after(F, R, States);
-  if (S.Group != None)
-    States = call(S, std::move(States));
-  for (unsigned R = S.Middle; R < S.End; ++R)
-    States = after(F, R, States);
-  return States;
+  return S.Group == None ? States : call(S, std::move(States));
 }
 
 void Reachability::analyze(unsigned I) {

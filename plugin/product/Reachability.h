@@ -32,7 +32,7 @@ class Reachability {
 public:
   using Set = llvm::SmallBitVector; ///< A set of automaton states.
 
-  Reachability(UnitCFAs &Unit, const CallTargets &Calls, const Observation &O);
+  Reachability(UnitCFAs &Unit, const Observation &O);
 
   /// Returns the points in the function with index \p I at which transitions of
   /// the automaton match.
@@ -47,9 +47,8 @@ private:
   /// An edge between two places, which are groups of merged CFA locations.
   struct Step {
     unsigned From = 0, To = 0;
-    /// Indices into Reactions: [Begin, Middle) fire before the operation,
-    /// [Middle, End) after it.
-    unsigned Begin = 0, Middle = 0, End = 0;
+    /// Indices into Reactions. Those of a call precede it, since its return is a separate edge.
+    unsigned Begin = 0, End = 0;
     /// For a call, the index in Groups of its possible callees; otherwise None.
     unsigned Group = None;
     /// True if the call may return without entering any function of the unit.

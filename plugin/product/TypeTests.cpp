@@ -70,27 +70,21 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
     return Captured && isa<IntegerLiteral>(Captured->IgnoreParenCasts());
   case Kind::Model:
     return Captured && isInLibraryModel(*Captured, Context);
-  case Kind::Defined: {
-    const auto *Call = Captured
-                           ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
-                           : nullptr;
-    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-    const FunctionDecl *Body = nullptr;
-    return F && F->hasBody(Body) &&
-           (isModelCode(*Body) ||
-            !Context.getSourceManager().isInSystemHeader(Body->getLocation()));
-  }
+  case Kind::Defined:
   case Kind::Library: {
     const auto *Call = Captured
                            ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
                            : nullptr;
-    if (Captured && !Call)
-      return isInLibraryModel(*Captured, Context);
-    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-    const FunctionDecl *Body = nullptr;
-    return Call &&
-           (!F || !F->hasBody(Body) || isModelCode(*Body) ||
-            Context.getSourceManager().isInSystemHeader(Body->getLocation()));
+    if (!Call)
+      return Test.K == Kind::Library && Captured &&
+             isInLibraryModel(*Captured, Context);
+    const FunctionDecl *F = Call->getDirectCallee(), *Body = nullptr;
+    const bool IsDefined =
+        F && F->hasBody(Body) &&
+        !Context.getSourceManager().isInSystemHeader(Body->getLocation());
+    // A model is both defined and part of the library.
+    return (Body && isModelCode(*Body)) ||
+           IsDefined == (Test.K == Kind::Defined);
   }
   default:
     break;

@@ -61,18 +61,13 @@ void collectAtoms(const Expr *Cond,
 
 /// Returns true if two sites take the same transitions in the same states.
 bool reactAlike(const Site &A, const Site &B) {
-  if (A.Dynamic != B.Dynamic || A.Reactions.size() != B.Reactions.size())
-    return false;
-  for (size_t I = 0; I < A.Reactions.size(); ++I) {
-    const Reaction &X = A.Reactions[I], &Y = B.Reactions[I];
-    if (X.States != Y.States || X.Alternatives.size() != Y.Alternatives.size())
-      return false;
-    for (size_t J = 0; J < X.Alternatives.size(); ++J)
-      if (X.Alternatives[J].T != Y.Alternatives[J].T ||
-          X.Alternatives[J].Tests != Y.Alternatives[J].Tests)
-        return false;
-  }
-  return true;
+  const auto AreSame = [](const Reaction &X, const Reaction &Y) {
+    return X.States == Y.States &&
+           sameAlternatives(X.Alternatives, Y.Alternatives);
+  };
+  return A.Dynamic == B.Dynamic &&
+         std::equal(A.Reactions.begin(), A.Reactions.end(), B.Reactions.begin(),
+                    B.Reactions.end(), AreSame);
 }
 
 /// Returns the C code for the switch label \p Label, such as `case 1:` or `case
