@@ -57,20 +57,20 @@ static bool isLibrarySymbol(const ValueDecl &D) {
 
 LibraryUse::LibraryUse(const ASTContext &Context) {
   llvm::DenseSet<const Stmt *> Callees;
-  std::vector<const DeclRefExpr *> Functions;
   const auto Visit = [&](const Stmt *S) {
     if (const auto *Call = dyn_cast<CallExpr>(S))
       Callees.insert(Call->getCallee()->IgnoreParenImpCasts());
-    if (const auto *Name = dyn_cast<DeclRefExpr>(S);
-        Name && isa<FunctionDecl>(Name->getDecl()))
-      Functions.push_back(Name);
     if (const auto *Cast = dyn_cast<CastExpr>(S))
       HasFixedAddresses |= Cast->getCastKind() == CK_IntegralToPointer;
-    if (const auto *Name = dyn_cast<DeclRefExpr>(S);
-        Name && !Name->getDecl()->getDeclContext()->isFunctionOrMethod())
-      if (const auto *D = cast<ValueDecl>(Name->getDecl()->getMostRecentDecl());
-          FirstUse.try_emplace(D, Name).second && isLibrarySymbol(*D))
-        Symbols.insert(D);
+    const auto *Name = dyn_cast<DeclRefExpr>(S);
+    if (!Name)
+      return;
+    const auto *D = cast<ValueDecl>(Name->getDecl()->getMostRecentDecl());
+    if (isa<FunctionDecl>(D) && !Callees.count(Name))
+      AddressTaken.insert(D);
+    if (!Name->getDecl()->getDeclContext()->isFunctionOrMethod() &&
+        FirstUse.try_emplace(D, Name).second && isLibrarySymbol(*D))
+      Symbols.insert(D);
   };
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D);
@@ -79,10 +79,6 @@ LibraryUse::LibraryUse(const ASTContext &Context) {
       forEachIn(F->getBody(), Visit);
     else if (const auto *V = dyn_cast<VarDecl>(D))
       forEachIn(V->getInit(), Visit);
-  for (const DeclRefExpr *Name : Functions)
-    if (!Callees.count(Name))
-      AddressTaken.insert(
-          cast<ValueDecl>(Name->getDecl()->getMostRecentDecl()));
 }
 
 /// Returns the names that the unit declares and defines, without its text.

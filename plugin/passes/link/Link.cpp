@@ -135,14 +135,10 @@ private:
   /// Returns \p Text without line markers, indentation and line breaks.
   static std::string normalize(StringRef Text) {
     std::string Result;
-    while (!Text.empty()) {
-      auto [Line, Rest] = Text.split('\n');
-      Text = Rest;
+    for (StringRef Line : split(Text, '\n')) {
       Line = Line.trim();
-      if (Line.empty() || Line.front() == '#')
-        continue;
-      Result += Line;
-      Result += ' ';
+      if (!Line.empty() && Line.front() != '#')
+        (Result += Line) += ' ';
     }
     return Result;
   }
@@ -178,10 +174,7 @@ private:
                              Keeps ? Entity.Name : numbered(Entity.Name, U));
           Same = std::prev(Known.end());
         }
-        if (NameOf[U][E] != Same->second) {
-          NameOf[U][E] = Same->second;
-          Changed = true;
-        }
+        Changed |= std::exchange(NameOf[U][E], Same->second) != Same->second;
       }
     return Changed;
   }

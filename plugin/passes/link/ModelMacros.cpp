@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/ModelMacros.h"
-#include "passes/link/Streams.h"
 #include "support/Compat.h"
 #include "support/Formats.h"
 #include "support/Library.h"

@@ -20,6 +20,10 @@ namespace transver {
 std::vector<std::string> macrosForModels(clang::ASTContext &Context,
                                          bool IsWhole = true);
 
+/// Returns true if no stream can be used after it is closed, and false if that
+/// cannot be shown (Streams.cpp).
+bool provesNoUseAfterClose(clang::ASTContext &Context);
+
 } // namespace transver
 
 #endif

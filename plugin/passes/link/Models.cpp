@@ -4,6 +4,7 @@
 #include "passes/link/Models.h"
 #include "support/Compat.h"
 #include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
@@ -31,14 +32,10 @@ bool ModelLibrary::open(std::string &Error) {
         ("cannot read '" + Path + "': " + Buffer.getError().message()).str();
     return false;
   }
-  SmallVector<StringRef, 64> Lines;
-  (*Buffer)->getBuffer().split(Lines, '\n', -1, false);
-  for (StringRef Line : Lines) {
+  for (StringRef Line : split((*Buffer)->getBuffer(), '\n')) {
     auto [File, Names] = Line.split(':');
-    SmallVector<StringRef, 64> Each;
-    Names.split(Each, ' ', -1, false);
-    for (StringRef Name : Each)
-      if (!OnlyHelpers || compat::startsWith(Name, "__model_"))
+    for (StringRef Name : split(Names, ' '))
+      if (OnlyHelpers ? compat::startsWith(Name, "__model_") : !Name.empty())
         FileOf.try_emplace(Name, File.str());
   }
   return true;

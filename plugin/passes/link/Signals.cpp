@@ -58,15 +58,10 @@ public:
     const bool ToFunction = E->getType()->isFunctionPointerType(),
                FromFunction =
                    E->getSubExpr()->getType()->isFunctionPointerType();
-    switch (E->getCastKind()) {
-    case CK_BitCast:
-    case CK_PointerToIntegral:
-    case CK_IntegralToPointer:
-    case CK_PointerToBoolean:
-      break;
-    default:
+    if (const CastKind Kind = E->getCastKind();
+        Kind != CK_BitCast && Kind != CK_PointerToIntegral &&
+        Kind != CK_IntegralToPointer && Kind != CK_PointerToBoolean)
       return true;
-    }
     // Function pointers that are copied as bytes may be called with any type.
     if (const QualType From = E->getSubExpr()->getType();
         From->isPointerType() &&
@@ -295,17 +290,15 @@ private:
   /// leaves the disposition unchanged.
   bool reinstallsItself(const CallExpr &Call, const FunctionDecl &F) {
     if (!has(F, Trait::HandlesSignals) || Call.getNumArgs() != 2 ||
-        functionIn(Call.getArg(1)) == nullptr ||
-        functionIn(Call.getArg(1))->getCanonicalDecl() !=
-            Entry.getCanonicalDecl() ||
-        Entry.getNumParams() == 0 ||
+        Entry.param_empty() ||
         namedVariable(Call.getArg(0)->IgnoreParenImpCasts()) !=
             Entry.getParamDecl(0))
       return false;
-    const Expr *Handler = Call.getArg(1)->IgnoreParenCasts();
-    if (!isa<DeclRefExpr>(Handler))
+    const auto *Handler =
+        dyn_cast<DeclRefExpr>(Call.getArg(1)->IgnoreParenCasts());
+    if (!Handler || !declaresSameEntity(Handler->getDecl(), &Entry))
       return false;
-    Expected.insert(cast<DeclRefExpr>(Handler));
+    Expected.insert(Handler);
     return true;
   }
 
@@ -430,36 +423,27 @@ std::string emitHandlerDispatch(llvm::ArrayRef<const FunctionDecl *> Handlers) {
 
 Signals instrumentSignals(ASTContext &Context, const TokenBuffer &Tokens,
                           std::string &Text) {
-  Signals Result;
-  const auto GiveUp = [] {
-    Signals None;
-    None.AreModeled = false;
-    return None;
-  };
+  const Signals Unmodeled = {/*AreModeled=*/false};
   FunctionUsage Program;
   Program.TraverseDecl(Context.getTranslationUnitDecl());
   if (!Program.Handles)
-    return Result;
+    return {};
   Handlers All(Context);
-  bool HasHandler = false;
   for (const FunctionDecl *F : Program.Taken)
-    if (Program.mayHandle(*F)) {
-      HasHandler = true;
-      if (!All.add(*F))
-        return GiveUp();
-    }
+    if (Program.mayHandle(*F) && !All.add(*F))
+      return Unmodeled;
+  const bool HasHandler = !All.Entries.empty();
   if (Program.Holds && (HasHandler || Program.Sends))
-    return GiveUp();
+    return Unmodeled;
   if (!HasHandler)
-    return Result;
+    return {};
   if (Program.StartsThreads || Program.HasAliases || !All.areIdempotent() ||
       (All.MayEnd && Program.HasExitHandlers) ||
       (All.CallsOut && Program.UsesErrno))
-    return GiveUp();
-  Result.MaxSignals = 1;
+    return Unmodeled;
+  Signals Result;
   Result.MayEnd = All.MayEnd;
   Result.Calls = All.Calls;
-
   Result.Handlers = All.Entries;
 
   // Signals need not be delivered inside code that runs only in handlers,
@@ -478,12 +462,12 @@ Signals instrumentSignals(ASTContext &Context, const TokenBuffer &Tokens,
     // The variable is defined by the library, like stderr.
     if (!V->hasDefinition()) {
       if (IsWritten || !V->getType()->isPointerType())
-        return GiveUp();
+        return Unmodeled;
       continue;
     }
     const QualType T = passedType(*V, Context);
     if (T.isNull() || !Of.isPlain() || (IsWritten && !Of.Changes.empty()))
-      return GiveUp();
+      return Unmodeled;
     Written += IsWritten;
     const std::string Name = SignalPointPrefix + typeSuffix(T, Context);
     if (Known.insert(Name).second) {
@@ -505,11 +489,11 @@ Signals instrumentSignals(ASTContext &Context, const TokenBuffer &Tokens,
       return true;
     };
     if ((IsWritten && !Pass(Of.Reads)) || !Pass(Of.Writes) || !Pass(Of.Changes))
-      return GiveUp();
+      return Unmodeled;
   }
   enum { MaxWritten = 4 };
   if (Written > MaxWritten)
-    return GiveUp();
+    return Unmodeled;
   Result.MaxSignals = std::max(Written, 1u);
   return Result;
 }

@@ -32,9 +32,9 @@ struct Signals {
   /// The number of signals to deliver at one point to cover all effects.
   unsigned MaxSignals = 0;
   /// The accesses after which signals are delivered.
-  PassedValues Passed;
+  PassedValues Passed = {};
   /// The functions that may be signal handlers.
-  std::vector<const clang::FunctionDecl *> Handlers;
+  std::vector<const clang::FunctionDecl *> Handlers = {};
   /// Whether a handler may terminate the program, or calls any function.
   bool MayEnd = false, Calls = false;
 };

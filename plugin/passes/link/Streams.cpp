@@ -1,11 +1,18 @@
 //===- Streams.cpp - Ruling out uses of closed streams --------------------===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// Using a closed stream is a use after free. Detecting it requires a check in
+// every stdio model, which is expensive. Most programs keep each stream in one
+// local variable that is dead after fclose(). A syntactic escape check and a
+// search of the CFA recognize this pattern, so that the checks can be omitted.
+//
+//===----------------------------------------------------------------------===//
 
-#include "passes/link/Streams.h"
 #include "cfa/CFA.h"
-#include "support/ast/Children.h"
+#include "passes/link/ModelMacros.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringSwitch.h"
 
 using namespace clang;
@@ -29,11 +36,9 @@ public:
       allow(Choice->getCond());
     // Other statements do not store the values of their operands.
     if (!isa<Expr, ReturnStmt, DeclStmt>(S))
-      forEachChild(S, [&](const Stmt *Child) {
+      for (const Stmt *Child : S->children())
         if (const auto *E = dyn_cast_or_null<Expr>(Child))
           allow(E);
-        return true;
-      });
     if (const auto *E = dyn_cast<Expr>(S);
         E && isStream(E) && !isa<CastExpr, ParenExpr, CallExpr>(E) &&
         !Allowed.count(E))
@@ -151,12 +156,9 @@ private:
       return false;
     if (const auto *Name = dyn_cast<DeclRefExpr>(S))
       return Name->getDecl() == V;
-    bool Is = false;
-    forEachChild(S, [&](const Stmt *Child) {
-      Is |= mentions(Child, V, Without);
-      return !Is;
+    return llvm::any_of(S->children(), [&](const Stmt *Child) {
+      return mentions(Child, V, Without);
     });
-    return Is;
   }
   /// Returns the value that \p E assigns to \p V, or null.
   static const Expr *getAssignedValue(const Edge &E, const VarDecl *V) {
@@ -181,30 +183,23 @@ private:
     const VarDecl *L = variable(B->getLHS()), *R = variable(B->getRHS());
     return (L == V && R == Standard) || (L == Standard && R == V);
   }
-  /// Whether every path from an assignment of \p Standard to \p V to the call
-  /// \p Close reassigns \p V or establishes that it differs from \p Standard.
-  static bool isExcluded(const CFA &C, const CallExpr &Close, const VarDecl *V,
-                         const VarDecl *Standard) {
-    std::vector<LocationId> Work;
-    llvm::DenseSet<LocationId> Seen;
+  using EdgeTest = llvm::function_ref<bool(const Edge &)>;
+  /// Whether a path leads from an edge that \p Starts it to one that \p IsGoal,
+  /// without an edge that \p Ends it.
+  static bool hasPath(const CFA &C, EdgeTest Starts, EdgeTest Ends,
+                      EdgeTest IsGoal) {
+    llvm::SetVector<LocationId> Reached;
     for (const Edge &E : C.Edges)
-      if (const Expr *Value = getAssignedValue(E, V);
-          Value && mentions(Value, Standard, nullptr))
-        Work.push_back(E.To);
-    while (!Work.empty()) {
-      const LocationId L = Work.back();
-      Work.pop_back();
-      if (!Seen.insert(L).second)
-        continue;
-      for (EdgeId Id : C.Locations[L].Out) {
-        const Edge &E = C.Edges[Id];
-        if (E.Op.K == Operation::Kind::Call && E.Op.Node == &Close)
-          return false;
-        if (!getAssignedValue(E, V) && !excludes(E, V, Standard))
-          Work.push_back(E.To);
-      }
-    }
-    return true;
+      if (Starts(E))
+        Reached.insert(E.To);
+    for (size_t I = 0; I < Reached.size(); ++I)
+      for (EdgeId Id : C.Locations[Reached[I]].Out)
+        if (const Edge &E = C.Edges[Id]; !Ends(E)) {
+          if (IsGoal(E))
+            return true;
+          Reached.insert(E.To);
+        }
+    return false;
   }
 
   /// Whether \p Close closes a local variable that is dead afterwards.
@@ -214,39 +209,32 @@ private:
         !isStream(V->getType()))
       return false;
     const std::unique_ptr<CFA> C = CFA::build(F, Context);
-    for (const auto &[Holder, Standard] : Standards)
-      if (Holder == V && !isExcluded(*C, Close, V, Standard))
-        return false;
-    std::vector<LocationId> Work;
-    llvm::DenseSet<LocationId> Seen;
-    const auto Reach = [&](LocationId L) {
-      if (Seen.insert(L).second)
-        Work.push_back(L);
+    const auto IsClose = [&](const Edge &E) {
+      return E.Op.K == Operation::Kind::Call && E.Op.Node == &Close;
     };
-    for (const Edge &E : C->Edges)
-      if (E.Op.K == Operation::Kind::Call && E.Op.Node == &Close)
-        Reach(E.To);
-    while (!Work.empty()) {
-      const LocationId L = Work.back();
-      Work.pop_back();
-      for (EdgeId Id : C->Locations[L].Out) {
-        const Edge &E = C->Edges[Id];
-        if (E.Op.K == Operation::Kind::Call && E.Op.Node == &Close)
-          return false; // The stream may be closed twice.
-        if (E.Op.K == Operation::Kind::Declare && E.Op.Var == V)
-          continue;
-        const auto *B = dyn_cast_or_null<BinaryOperator>(E.Op.Node);
-        if (B && B->getOpcode() == BO_Assign && variable(B->getLHS()) == V &&
-            !mentions(B->getRHS(), V, &Close))
-          continue;
-        if (E.Op.K != Operation::Kind::Declare &&
-            !(E.Op.K == Operation::Kind::Assume && !isa<Expr>(E.Op.Node)) &&
-            mentions(E.Op.Node, V, &Close))
-          return false;
-        Reach(E.To);
-      }
+    // V must not hold a standard stream when it is closed.
+    for (const auto &Pair : Standards) {
+      const auto Assigns = [&](const Edge &E) {
+        return mentions(getAssignedValue(E, V), Pair.second, nullptr);
+      };
+      const auto Excludes = [&](const Edge &E) {
+        return getAssignedValue(E, V) || excludes(E, V, Pair.second);
+      };
+      if (Pair.first == V && hasPath(*C, Assigns, Excludes, IsClose))
+        return false;
     }
-    return true;
+    const auto Overwrites = [&](const Edge &E) {
+      const auto *B = dyn_cast_or_null<BinaryOperator>(E.Op.Node);
+      return (E.Op.K == Operation::Kind::Declare && E.Op.Var == V) ||
+             (B && B->getOpcode() == BO_Assign && variable(B->getLHS()) == V &&
+              !mentions(B->getRHS(), V, &Close));
+    };
+    return !hasPath(*C, IsClose, Overwrites, [&](const Edge &E) {
+      return IsClose(E) ||
+             (E.Op.K != Operation::Kind::Declare &&
+              !(E.Op.K == Operation::Kind::Assume && !isa<Expr>(E.Op.Node)) &&
+              mentions(E.Op.Node, V, &Close));
+    });
   }
 
   ASTContext &Context;

@@ -16,6 +16,7 @@
 #include "clang/AST/RecordLayout.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/SaveAndRestore.h"
 #include <cmath>
 #include <map>
 
@@ -28,7 +29,7 @@ namespace {
 bool isUnitPrivate(const NamedDecl *D) {
   if (!D->getIdentifier() || D->getLocation().isInvalid())
     return false;
-  if (isa<VarDecl>(D) || isa<FunctionDecl>(D))
+  if (isa<VarDecl, FunctionDecl>(D))
     return D->hasLinkage() && !D->isExternallyVisible();
   const DeclContext *Scope = D->getDeclContext();
   if (isa<EnumConstantDecl>(D))
@@ -113,7 +114,7 @@ public:
       UnitText::Entity &E = Unit.Entities.emplace_back();
       E.IsTag = IsTag;
       E.Name = D->getName().str();
-      E.IsStatic = isa<VarDecl>(D) || isa<FunctionDecl>(D);
+      E.IsStatic = isa<VarDecl, FunctionDecl>(D);
       E.IsType = isa<TypedefNameDecl>(D);
       if (const auto *F = dyn_cast<FunctionDecl>(D);
           F && isRenamedExternal(D)) {
@@ -225,11 +226,8 @@ public:
     return true;
   }
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    const FunctionDecl *Outer = Function;
-    Function = F;
-    bool Result = Visitor::TraverseFunctionDecl(F);
-    Function = Outer;
-    return Result;
+    const llvm::SaveAndRestore<const FunctionDecl *> Outer(Function, F);
+    return Visitor::TraverseFunctionDecl(F);
   }
 
   /// Handles the identifiers that the AST has no location for. Those in
@@ -298,8 +296,8 @@ private:
     if (isUnitPrivate(D) || Table.isRenamedExternal(D)) {
       if (I < Tokens.size())
         Table.use(Table.entityOf(D), I, false);
-    } else if (D->getIdentifier() &&
-               (isa<VarDecl>(D) || isa<FunctionDecl>(D)) && D->hasLinkage()) {
+    } else if (D->getIdentifier() && isa<VarDecl, FunctionDecl>(D) &&
+               D->hasLinkage()) {
       Unit.External.insert(D->getName());
       if (I < Tokens.size())
         Externals.emplace_back(I, D->getName());
@@ -325,37 +323,6 @@ bool isMergeable(const Decl *D) {
     return F->isExternallyVisible() &&
            (!F->doesThisDeclarationHaveABody() || F->isInlined());
   return false;
-}
-
-/// Returns the token ranges of the unit's external declarations (C11 6.9).
-std::vector<TokenRange> externalDeclarations(const ASTContext &Context,
-                                             const TokenBuffer &Tokens) {
-  // Maps a function's name to the end of its body. A semicolon in between does
-  // not end the declaration, since K&R parameter declarations contain them.
-  llvm::DenseMap<TokenIndex, TokenIndex> BodyEnds;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D))
-      if (F->doesThisDeclarationHaveABody())
-        BodyEnds[Tokens.indexOf(F->getLocation())] =
-            Tokens.indexOf(F->getBody()->getEndLoc());
-  std::vector<TokenRange> Ranges;
-  TokenIndex BodyEnd = 0;
-  TokenIndex Begin = 0;
-  int Depth = 0;
-  for (TokenIndex I = 0; I < Tokens.size(); ++I) {
-    if (auto Found = BodyEnds.find(I); Found != BodyEnds.end())
-      BodyEnd = Found->second;
-    if (Tokens[I].isOneOf(tok::l_brace, tok::l_paren, tok::l_square))
-      ++Depth;
-    else if (Tokens[I].isOneOf(tok::r_brace, tok::r_paren, tok::r_square))
-      --Depth;
-    if (Depth == 0 && (BodyEnd ? I == BodyEnd : Tokens[I].is(tok::semi))) {
-      BodyEnd = 0;
-      Ranges.push_back({Begin, I + 1});
-      Begin = I + 1;
-    }
-  }
-  return Ranges;
 }
 
 /// Whether \p D must be kept even if nothing refers to it. If \p EntryFunction
@@ -387,6 +354,36 @@ std::string layoutOf(const Decl *D, const ASTContext &Context) {
 }
 
 } // namespace
+
+std::vector<TokenRange> externalDeclarations(const ASTContext &Context,
+                                             const TokenBuffer &Tokens) {
+  // Maps a function's name to the end of its body. A semicolon in between does
+  // not end the declaration, since K&R parameter declarations contain them.
+  llvm::DenseMap<TokenIndex, TokenIndex> BodyEnds;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D))
+      if (F->doesThisDeclarationHaveABody())
+        BodyEnds[Tokens.indexOf(F->getLocation())] =
+            Tokens.indexOf(F->getBody()->getEndLoc());
+  std::vector<TokenRange> Ranges;
+  TokenIndex BodyEnd = 0;
+  TokenIndex Begin = 0;
+  int Depth = 0;
+  for (TokenIndex I = 0; I < Tokens.size(); ++I) {
+    if (auto Found = BodyEnds.find(I); Found != BodyEnds.end())
+      BodyEnd = Found->second;
+    if (Tokens[I].isOneOf(tok::l_brace, tok::l_paren, tok::l_square))
+      ++Depth;
+    else if (Tokens[I].isOneOf(tok::r_brace, tok::r_paren, tok::r_square))
+      --Depth;
+    if (Depth == 0 && (BodyEnd ? I == BodyEnd : Tokens[I].is(tok::semi))) {
+      BodyEnd = 0;
+      Ranges.push_back({Begin, I + 1});
+      Begin = I + 1;
+    }
+  }
+  return Ranges;
+}
 
 /// Returns the tokens of the assembler label in \p Declaration, from `asm` to
 /// the closing parenthesis, or an empty range.
@@ -529,7 +526,7 @@ static std::vector<bool> describeDeclarations(ASTContext &Context,
     }
     if (const auto *Named = dyn_cast<NamedDecl>(D);
         Named && Named->getIdentifier() && Named->isExternallyVisible() &&
-        (isa<VarDecl>(D) || isa<FunctionDecl>(D)))
+        isa<VarDecl, FunctionDecl>(D))
       (isDefinition(D) ? Own.Defined : Own.Declared)
           .push_back(Named->getName().str());
     TokenIndex End = Tokens.indexOf(D->getEndLoc());

@@ -159,6 +159,10 @@ struct UnitText {
   std::vector<std::string> Undefinitions;
 };
 
+/// Returns the token ranges of the unit's external declarations (C11 6.9).
+std::vector<TokenRange> externalDeclarations(const clang::ASTContext &Context,
+                                             const TokenBuffer &Tokens);
+
 /// Calls \p OnMark with the kind and number of each mark in \p Text, and \p
 /// OnText with the source between the marks.
 void scanMarks(llvm::StringRef Text,

@@ -1,7 +1,14 @@
 //===- Prune.cpp - Removing unused declarations ---------------------------===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// Splits the unit's tokens into top-level declarations, and keeps those that the
+// roots refer to, transitively. Functions and variables are resolved through the
+// AST. Types and enumerators are resolved by spelling, which may keep too many.
+//
+//===----------------------------------------------------------------------===//
 
-#include "passes/slice/Prune.h"
+#include "passes/link/UnitText.h"
+#include "passes/slice/Rewrite.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
@@ -50,7 +57,6 @@ public:
   bool VisitCompoundStmt(CompoundStmt *Block) override;
 
 private:
-  void split();
   void addTypeNames(const Decl &D, Chunk *In);
   void useSpelling(TokenIndex At);
   void useName(const IdentifierInfo *Name) {
@@ -75,25 +81,6 @@ private:
 };
 
 } // namespace
-
-void Pruner::split() {
-  // An old-style definition has semicolons before its body.
-  llvm::DenseMap<TokenIndex, TokenIndex> EndOfFunction;
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody())
-      EndOfFunction[Tokens.indexOf(F->getLocation())] =
-          Tokens.indexOf(F->getBody()->getEndLoc());
-  int Depth = 0;
-  for (TokenIndex Begin = 0, I = 0; I < Tokens.size(); ++I) {
-    Depth += Tokens[I].is(tok::l_brace) - Tokens[I].is(tok::r_brace);
-    if (const TokenIndex End = EndOfFunction.lookup(I))
-      I = End;
-    else if (Depth || Tokens[I].isNot(tok::semi))
-      continue;
-    Chunks.push_back({{std::exchange(Begin, I + 1), I + 1}, {}});
-  }
-}
 
 void Pruner::addTypeNames(const Decl &D, Chunk *In) {
   if (isa<TypeDecl, EnumConstantDecl>(D) && cast<NamedDecl>(D).getIdentifier())
@@ -125,10 +112,10 @@ bool Pruner::VisitCompoundStmt(CompoundStmt *Block) {
   const auto IsUnused = [&](const Decl *D) {
     const auto *V = dyn_cast<VarDecl>(D);
     // Clang does not count jumps, or calls of pure functions, as side effects.
-    bool RunsCode = false;
-    forEachIn(V ? V->getInit() : nullptr,
-              [&](const Stmt *S) { RunsCode |= isa<CallExpr, StmtExpr>(S); });
-    return V && !RunsCode && !V->isReferenced() && !V->hasAttrs() &&
+    return V &&
+           !anyIn(V->getInit(),
+                  [](const Stmt *S) { return isa<CallExpr, StmtExpr>(S); }) &&
+           !V->isReferenced() && !V->hasAttrs() &&
            !V->getType()->isVariablyModifiedType() &&
            !(V->hasInit() && V->getInit()->HasSideEffects(Unit.Context));
   };
@@ -153,7 +140,8 @@ bool Pruner::VisitCompoundStmt(CompoundStmt *Block) {
 }
 
 std::vector<Decl *> Pruner::run(ArrayRef<Decl *> Roots) {
-  split();
+  for (const TokenRange Range : externalDeclarations(Unit.Context, Tokens))
+    Chunks.push_back({Range, {}});
   for (Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     if (D->isImplicit() || D->getLocation().isInvalid())
       continue;

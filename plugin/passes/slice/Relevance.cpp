@@ -181,11 +181,9 @@ static bool isConditional(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   if (!F->hasBody(F))
     return !F->isNoReturn() && Call.getNumArgs();
-  bool ReadsVariable = false;
-  forEachIn(F->getBody(), [&](const Stmt *S) {
-    ReadsVariable |= isa<DeclRefExpr>(S) && namedVariable(cast<Expr>(S));
+  return anyIn(F->getBody(), [](const Stmt *S) {
+    return isa<DeclRefExpr>(S) && namedVariable(cast<Expr>(S));
   });
-  return ReadsVariable;
 }
 
 RuleBuilder::Fact RuleBuilder::selectCheck(const CallExpr &Call) {

@@ -136,9 +136,7 @@ Code SliceWriter::zeroOf(QualType T, const Expr *Like) {
 }
 
 bool SliceWriter::containsKept(const Stmt *S) const {
-  return S && (Slice.keeps(S) || !forEachChild(S, [&](const Stmt *Child) {
-                 return !containsKept(Child);
-               }));
+  return anyIn(S, [&](const Stmt *Each) { return Slice.keeps(Each); });
 }
 
 /// Returns true if the slice can compute \p E from the values of its operands.
@@ -210,16 +208,13 @@ void SliceWriter::keepArguments(const CallExpr &Call) {
 
 void SliceWriter::keepCondition(const Expr *E) {
   // Arithmetic on arbitrary values would only burden the verifier.
-  bool IsInformative = !P.IsAbstract;
-  if (!IsInformative && P.isScalar(E->IgnoreParens())) {
-    IsInformative = E->isEvaluatable(P.Context);
-    forEachIn(E, [&](const Stmt *S) {
-      const auto *Part = dyn_cast<Expr>(S);
-      IsInformative |= Part && (isa<CallExpr>(S) || namedVariable(Part)) &&
-                       hasExactValue(Part);
-    });
-  }
-  if (IsInformative)
+  const auto IsExact = [&](const Stmt *S) {
+    const auto *Part = dyn_cast<Expr>(S);
+    return Part && (isa<CallExpr>(S) || namedVariable(Part)) &&
+           hasExactValue(Part);
+  };
+  if (!P.IsAbstract || (P.isScalar(E->IgnoreParens()) &&
+                        (E->isEvaluatable(P.Context) || anyIn(E, IsExact))))
     keepValue(E);
   else
     substitute(E, anyValue(P.Context.IntTy));
@@ -346,9 +341,7 @@ void SliceWriter::rewriteVariable(const VarDecl &V) {
 bool SliceWriter::rewriteChild(const Stmt *S, const Code &IfDeleted) {
   if (!S || rewrite(S))
     return S;
-  const Stmt *Inner = S;
-  while (isa<LabelStmt, SwitchCase>(Inner))
-    Inner = labeledStmt(Inner);
+  const Stmt *Inner = S->stripLabelLikeStatements();
   // The empty statement of a label at the end of a block has no token.
   if (!isa<DeclStmt>(Inner) && !isa<NullStmt>(S))
     Unit.Edits.replace(Range.ofStatement(S), IfDeleted);

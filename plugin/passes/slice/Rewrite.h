@@ -23,6 +23,12 @@ void rewriteAsSlice(LoweredUnit &Unit, Program &P, const Relevance &Slice);
 /// zeros. The runtime's log is then a counterexample for the original program.
 void rewriteAsGuide(LoweredUnit &Unit, Program &P, const Relevance &Slice);
 
+/// Deletes the top-level declarations that \p Roots do not need, and unused
+/// local variables (Prune.cpp). Returns the remaining top-level declarations.
+std::vector<clang::Decl *>
+removeUnusedDeclarations(LoweredUnit &Unit,
+                         llvm::ArrayRef<clang::Decl *> Roots);
+
 } // namespace transver::slice
 
 #endif

@@ -2,14 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The pass runs twice: it removes statements (Relevance.h), and then, on the
-// result, the declarations that have become unused (Prune.h). A program that
+// result, the declarations that have become unused (Prune.cpp). A program that
 // cannot be sliced loses only its unreachable declarations.
 //
 //===----------------------------------------------------------------------===//
 
 #include "output/ProgramFacts.h"
 #include "passes/lower/Pass.h"
-#include "passes/slice/Prune.h"
 #include "passes/slice/Rewrite.h"
 #include "support/ast/Children.h"
 

@@ -247,13 +247,9 @@ private:
     if (const auto *E = dyn_cast<UnaryOperator>(S);
         E && E->getType()->isVariablyModifiedType())
       setObstacle(S->getBeginLoc(), "it uses a variably modified type");
-    const auto *B = dyn_cast<BinaryOperator>(S);
-    const auto *U = dyn_cast<UnaryOperator>(S);
     const auto *Cast = dyn_cast<CastExpr>(S);
-    if (B && B->isAssignmentOp())
-      access(B->getLHS(), true);
-    else if (U && U->isIncrementDecrementOp())
-      access(U->getSubExpr(), true);
+    if (const Expr *Target = targetOf(S))
+      access(Target, true);
     else if (Cast && Cast->getCastKind() == CK_LValueToRValue)
       access(Cast->getSubExpr(), false);
     else if (const Expr *Object = addressedBy(*S))

@@ -73,7 +73,7 @@ public:
   }
 
 private:
-  /// The target of `break` or `continue`.
+  /// The target of `continue`.
   struct Target {
     size_t Scopes;
     Code Label;
@@ -108,13 +108,9 @@ private:
     if (const auto Known = NeedsSplitting.find(S);
         Known != NeedsSplitting.end())
       return Known->second;
-    const auto *B = dyn_cast<BinaryOperator>(S);
-    const auto *U = dyn_cast<UnaryOperator>(S);
     const auto *List = dyn_cast<InitListExpr>(S);
-    const bool Has = isa<CallExpr, StmtExpr, AtomicExpr>(S) ||
-                     (B && B->isAssignmentOp()) ||
-                     (U && U->isIncrementDecrementOp()) || isOnHeap(S) ||
-                     loaded(S) || !markOf(S).empty() ||
+    const bool Has = isa<CallExpr, StmtExpr, AtomicExpr>(S) || targetOf(S) ||
+                     isOnHeap(S) || loaded(S) || !markOf(S).empty() ||
                      (List && List->getSemanticForm()
                           ? needsSplitting(List->getSemanticForm())
                           : llvm::any_of(S->children(), [&](const Stmt *Part) {
@@ -389,8 +385,7 @@ private:
   bool onlySpins(const Stmt *S) const {
     if (!S || !markOf(S).empty())
       return !S || markOf(S) == StepReads;
-    const auto *B = dyn_cast<BinaryOperator>(S);
-    const auto *U = dyn_cast<UnaryOperator>(S);
+    const Expr *Written = targetOf(S);
     const auto *Call = dyn_cast<CallExpr>(S);
     const auto *Atomic = dyn_cast<AtomicExpr>(S);
     const auto IsHeld = [](const Decl *D) {
@@ -401,8 +396,8 @@ private:
     if (const auto *D = dyn_cast<DeclStmt>(S))
       return llvm::all_of(D->decls(), IsHeld);
     return (isa<Expr, CompoundStmt, NullStmt>(S) && !isa<StmtExpr>(S)) &&
-           !(B && B->isAssignmentOp() && !IsHeld(namedVariable(B->getLHS()))) &&
-           !(U && U->isIncrementDecrementOp()) &&
+           (!Written ||
+            (isa<BinaryOperator>(S) && IsHeld(namedVariable(Written)))) &&
            (!Atomic || Atomic->getOp() == AtomicExpr::AO__c11_atomic_load ||
             Atomic->getOp() == AtomicExpr::AO__atomic_load_n) &&
            (!Call ||
@@ -428,7 +423,7 @@ private:
       Out.control(c::statements(Form, value(Test)));
     };
     Out.control(Waits ? "do {" : "for (;;) {");
-    Breaks.push_back({Scopes.size(), "break"});
+    Breaks.push_back(Scopes.size());
     Continues.push_back({Scopes.size(), ""});
     if (Test && !IsDo)
       EmitTest("if (!($0)) break;");
@@ -499,16 +494,14 @@ private:
       loop(S, For->getInit(), For->getCond(), For->getBody(), For->getInc());
     } else if (const auto *Switch = dyn_cast<SwitchStmt>(S)) {
       Out.control(c::quote("switch ($0) {", value(Switch->getCond())));
-      Breaks.push_back({Scopes.size(), "break"});
+      Breaks.push_back(Scopes.size());
       Switches.push_back(Scopes.size());
       block(Switch->getBody());
       Switches.pop_back();
       Breaks.pop_back();
       Out.control("}");
-    } else if (const auto *Case = dyn_cast<SwitchCase>(S)) {
-      label(S, Case->getSubStmt(), Result);
-    } else if (const auto *Label = dyn_cast<LabelStmt>(S)) {
-      label(S, Label->getSubStmt(), Result);
+    } else if (isa<LabelStmt, SwitchCase>(S)) {
+      label(S, labeledStmt(S), Result);
     } else if (const auto *Goto = dyn_cast<GotoStmt>(S)) {
       const TokenIndex To = Unit.rangeOf(*Goto->getLabel()->getStmt()).Begin;
       jump(llvm::count_if(Scopes,
@@ -518,7 +511,7 @@ private:
                           }),
            c::statement(text(S)));
     } else if (isa<BreakStmt>(S)) {
-      jump(Breaks.back().Scopes, "break;");
+      jump(Breaks.back(), "break;");
     } else if (isa<ContinueStmt>(S)) {
       if (Continues.back().Label.empty())
         Continues.back().Label = Unit.Fresh.fresh("next");
@@ -538,8 +531,9 @@ private:
     }
   }
 
-  std::vector<Target> Breaks, Continues;
-  std::vector<size_t> Switches; ///< The scope depth of each open switch.
+  std::vector<Target> Continues;
+  /// The scope depth of each target of `break`, and of each open switch.
+  std::vector<size_t> Breaks, Switches;
   llvm::DenseMap<const Stmt *, bool> NeedsSplitting;
 };
 
