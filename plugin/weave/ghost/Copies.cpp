@@ -255,7 +255,8 @@ StateCopies::CopyCode StateCopies::buildCopyCode(const ShadowVariable &S,
   const bool IsUninitialized =
       V->hasLocalStorage() && !isa<ParmVarDecl>(V) && !V->getInit();
   if (T->isBooleanType() && !S.Object.isBitField() &&
-      (!S.Object.Steps.empty() || (IsUninitialized && Plan.isAddressTaken(V))))
+      (!S.Object.Steps.empty() ||
+       (IsUninitialized && Plan.Effects.isAddressTaken(V))))
     return {
         c::quote("*(unsigned char *)&$0 != *(unsigned char *)&$1", Value, Copy),
         c::quote("*(unsigned char *)&$1 = *(unsigned char *)&$0", Value, Copy)};

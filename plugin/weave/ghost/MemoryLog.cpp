@@ -85,13 +85,13 @@ MemoryLog::MemoryLog(UnitWeave &Unit, const ShadowStorage &Storage,
                      ShadowPlan &Plan, unsigned Functions)
     : Unit(Unit), Context(Unit.Context), Storage(Storage),
       Capacity(std::max(MaxCells, Unit.Opts.LogCells)) {
-  if (!Plan.usesLog())
+  if (!Plan.Notes.UsesLog)
     return;
   unsigned Writes = 0;
   bool HasBytes = false;
   llvm::SmallPtrSet<const clang::Type *, 4> Types;
   for (unsigned I = 0; I < Functions; ++I)
-    for (const NoteAt &N : Plan.notes(I))
+    for (const NoteAt &N : Plan.Notes.notes(I))
       if (const unsigned Cells = cellsOf(N, Context)) {
         Writes += Cells;
         if (N.NoteKind == Note::OtherUnit) {
@@ -231,17 +231,21 @@ Code MemoryLog::forget(const Code &Name) {
                   Name);
 }
 
+Code MemoryLog::logCell(QualType T, const Code &LValue) {
+  const QualType Cell = cellType(T, Context);
+  const Code Address = c::quote("&$0", LValue);
+  return c::call(functionFor(Cell), Context.hasSameType(Cell, T)
+                                        ? Address
+                                        : asPointerTo(Cell, Address, Context));
+}
+
 Code MemoryLog::wrap(const Expr &LValue, const Code &Text) {
-  const QualType T = LValue.getType(), Cell = cellType(T, Context),
+  const QualType T = LValue.getType(),
                  Plain = Context.getCanonicalType(T).getUnqualifiedType();
-  const bool IsOther = !Context.hasSameType(Cell, Plain);
+  const bool IsOther = !Context.hasSameType(cellType(T, Context), Plain);
   if (IsOther && !isVisibleAtFileScope(Plain))
     return {};
-  const Code Address = c::quote("&$0", Text);
-  const Code Call =
-      c::call(functionFor(Cell), Context.hasSameType(Cell, T)
-                                     ? Address
-                                     : asPointerTo(Cell, Address, Context));
+  const Code Call = logCell(T, Text);
   return c::quote("(*$0)", IsOther ? asPointerTo(Plain, Call, Context) : Call);
 }
 
@@ -254,14 +258,8 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
     return c::call(lengthFunction(Unit, "log_length", "char", 1), Pointer);
   };
   switch (N.NoteKind) {
-  case Note::Write: {
-    const QualType T = N.Subject->getType(), Cell = cellType(T, Context);
-    const Code Address = c::quote("&$0", Text(N.Subject));
-    return c::call(functionFor(Cell),
-                   Context.hasSameType(Cell, T)
-                       ? Address
-                       : asPointerTo(Cell, Address, Context));
-  }
+  case Note::Write:
+    return logCell(N.Subject->getType(), Text(N.Subject));
   case Note::WriteBytes:
     return c::call(bytesFunction(), placeAndSize(N.Subject, Text));
   case Note::LibraryWrite: {

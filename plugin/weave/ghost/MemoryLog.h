@@ -50,6 +50,8 @@ private:
   /// Returns the name of the C function that logs the old value of a memory
   /// location of type \p T, and defines the function on first use.
   Code functionFor(clang::QualType T);
+  /// Returns the call that logs \p LValue, which has type \p T.
+  Code logCell(clang::QualType T, const Code &LValue);
   Code bytesFunction();
   /// Returns the name of the C function that logs an allocation, if \p
   /// Operation is "born", or a deallocation, if it is "free".

@@ -49,7 +49,7 @@ static bool mayShareGhosts(const ShadowPlan &Plan) {
     return P.isChecked() && P.IsLoop && P.IsRecursive &&
            (P.MayDiscard || !P.Watched.empty());
   };
-  return Plan.usesLog() || llvm::any_of(Plan.Places, IsReentered) ||
+  return Plan.Notes.UsesLog || llvm::any_of(Plan.Places, IsReentered) ||
          llvm::count_if(Plan.Places, std::mem_fn(&Place::isChecked)) > 1;
 }
 
@@ -57,7 +57,7 @@ static ShadowStorage chooseStorage(const ShadowPlan &Plan, UnitWeave &Unit) {
   const PlanOptions Wanted = getPlanOptions(Unit);
   const bool IsNative = Unit.isNative() && Wanted.Shadows;
   ShadowStorage Storage;
-  if ((IsNative || (Plan.hasConcurrency() && !Wanted.AllowsRaces)) &&
+  if ((IsNative || (Plan.Effects.hasConcurrency() && !Wanted.AllowsRaces)) &&
       Unit.Context.getTargetInfo().isTLSSupported())
     Storage.StorageClass = "static __thread";
   if (Wanted.Shadows && mayShareGhosts(Plan)) {
@@ -88,7 +88,7 @@ void Shadows::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   Current = I;
   Lines = GhostLines();
   Copies.begin(C);
-  std::map<std::pair<unsigned, const Place *>, Instance *> FormBuilder;
+  std::map<std::pair<unsigned, const Place *>, Instance *> InstanceOf;
   llvm::erase_if(Sites, [&](Site &S) {
     const Automaton &A = *Unit.Automata[S.Automaton];
     if (!A.isPerLoopOrFunction())
@@ -100,7 +100,7 @@ void Shadows::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     // The loop is unreachable, or the function is not recursive.
     if (!P || (HasShadow && !P->IsLoop && !P->IsRecursive))
       return true;
-    auto [Found, New] = FormBuilder.try_emplace({S.Automaton, P}, nullptr);
+    auto [Found, New] = InstanceOf.try_emplace({S.Automaton, P}, nullptr);
     StringRef Refusal = HasShadow ? P->Refusal : P->NoInstance;
     if (New && !Refusal.empty())
       refuse(*P, S.Automaton, C, Refusal);
@@ -313,7 +313,7 @@ void Shadows::placeGhosts(Instance &Inst, const CFA &C) {
 Code Shadows::forget(ArrayRef<const VarDecl *> Variables) {
   Codes All;
   for (const VarDecl *V : Variables)
-    if (Plan.isLogged(Current, V))
+    if (Plan.Notes.isLogged(Current, V))
       All.push_back(Log.forget(Unit.Fresh.renamed(V->getName().str())));
   return c::list(All);
 }
@@ -326,7 +326,7 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   for (unsigned A = 0; A < Unit.Automata.size(); ++A)
     if (!Unit.Automata[A]->Shadows.empty())
       Named = A;
-  const std::vector<NoteAt> Notes = Plan.notes(I);
+  const std::vector<NoteAt> Notes = Plan.Notes.notes(I);
   const bool Recurses = Plan.functionAt(I) && !Plan.functionAt(I)->NeverRepeats;
   llvm::DenseMap<const Stmt *, unsigned> FlagsSetIn;
   for (const NoteAt &N : Notes)
@@ -407,7 +407,7 @@ Codes Shadows::epilogue() {
                            UseOtherEngines});
   Codes Lines = Log.epilogue(Compare);
   if (getPlanOptions(Unit).MayHaveSummary && hasOtherUnits(Unit.Context))
-    Lines.append(SummaryExporter(Unit, Plan.effects(), Compare).epilogue());
+    Lines.append(SummaryExporter(Unit, Plan.Effects, Compare).epilogue());
   return Lines;
 }
 

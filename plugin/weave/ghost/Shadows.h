@@ -44,7 +44,7 @@ public:
   /// Returns true if function \p I records its own state or that of a loop, or
   /// must log its effects for other functions that do.
   bool concerns(unsigned I) const {
-    return Plan.functionAt(I) || Plan.hasNotes(I);
+    return Plan.functionAt(I) || Plan.Notes.hasNotes(I);
   }
 
   /// The ghost declarations for the function last passed to prepare().

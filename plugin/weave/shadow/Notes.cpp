@@ -9,9 +9,6 @@ using namespace clang;
 
 namespace transver {
 
-NotePlan::NotePlan(UnitCFAs &Unit, const UnitEffects &Effects)
-    : Unit(Unit), Effects(Effects) {}
-
 void NotePlan::extend(Scopes &All, unsigned I, ArrayRef<EdgeId> Edges) {
   All[I].Edges.resize(Effects.facts(I).size());
   for (EdgeId E : Edges) {

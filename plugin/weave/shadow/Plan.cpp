@@ -110,16 +110,14 @@ bool isWithin(const Stmt *Tree, const Stmt *S) {
 
 /// Returns true if the options request instrumentation of the function with
 /// index \p I or, if \p Head is not null, of its loop with that head.
-bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
+bool ShadowPlan::isWanted(unsigned I, const Location *Head) {
   const FunctionDecl *F = Unit.Functions[I].Decl;
   if (isModelCode(*F))
     return false; // Library models are assumed to terminate.
-  if (Head && Opts.Ending &&
-      Opts.Ending->count(Unit.get(I).Locations[*Head].Loop))
+  if (Head && Opts.Ending && Opts.Ending->count(Head->Loop))
     return false;
   if (Opts.Only.empty()) {
-    const Stmt *Loop =
-        Head && Opts.SkipsCounted ? Unit.get(I).Locations[*Head].Loop : nullptr;
+    const Stmt *Loop = Head && Opts.SkipsCounted ? Head->Loop : nullptr;
     const VarDecl *Counter = Loop ? counterOf(*Loop, Unit.Context) : nullptr;
     return !Counter || Effects.isAddressTaken(Counter);
   }
@@ -133,15 +131,13 @@ bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
   }
   if (!Head)
     return false;
-  const CFA &C = Unit.get(I);
-  const Location &L = C.Locations[*Head];
-  SourceLocation Loc = L.Loop ? L.Loop->getBeginLoc() : L.Where;
+  SourceLocation Loc = Head->Loop ? Head->Loop->getBeginLoc() : Head->Where;
   PresumedLoc Place = Unit.Context.getSourceManager().getPresumedLoc(Loc);
   return Place.isValid() && std::to_string(Place.getLine()) == Which;
 }
 
 ShadowPlan::ShadowPlan(UnitCFAs &Unit, const PlanOptions &Opts)
-    : Unit(Unit), Effects(Unit, Opts), Opts(Opts), Notes(Unit, Effects) {
+    : Effects(Unit, Opts), Notes(Unit, Effects), Unit(Unit), Opts(Opts) {
   const llvm::BitVector Chosen =
       recursionPlaces(Unit, Effects, [&](unsigned I) {
         return !mayBeExpandedElsewhere(*Unit.Functions[I].Decl);
@@ -157,7 +153,8 @@ ShadowPlan::ShadowPlan(UnitCFAs &Unit, const PlanOptions &Opts)
     llvm::BitVector Reachable = reachableLocations(C);
     llvm::BitVector Live = reachableLocations(C, &Unit.Context);
     for (LocationId L = 0; L < C.Locations.size(); ++L)
-      if (C.Locations[L].IsLoopHead && Reachable[L] && isWanted(I, &L))
+      if (C.Locations[L].IsLoopHead && Reachable[L] &&
+          isWanted(I, &C.Locations[L]))
         planLoop(I, L, Live);
   }
 }
@@ -446,14 +443,17 @@ bool ShadowPlan::isTooLarge(const SlicedObject &S) const {
          countScalars(S.Object.type(), Unit.Context) > MaxCopiedScalars;
 }
 
-bool ShadowPlan::logsInstead(Place &P, const SlicedObject &Object) {
+bool ShadowPlan::logsInstead(Place &P, const SlicedObject &Object,
+                             bool IsVisible) {
   const VarDecl *V = Object.Object.Root;
-  const QualType T = Object.Object.type();
-  // The helpers that copy arrays are at file scope.
-  const bool IsLocalType = !isKnown(T) && containsArray(T);
-  if (V->getStorageClass() == SC_Register ||
-      !(IsLocalType || isTooLarge(Object)))
-    return false;
+  if (IsVisible) {
+    const QualType T = Object.Object.type();
+    // The helpers that copy arrays are at file scope.
+    const bool IsLocalType = !isKnown(T) && containsArray(T);
+    if (V->getStorageClass() == SC_Register ||
+        !(IsLocalType || isTooLarge(Object)))
+      return false;
+  }
   Notes.Hidden.insert(V->getCanonicalDecl());
   refuseVolatile(P, V);
   return P.UsesLog = true;
@@ -463,11 +463,6 @@ bool ShadowPlan::logsInstead(Place &P, const SlicedObject &Object) {
 void ShadowPlan::addObject(Place &P, const LoopCycles &Loop,
                            const SlicedObject &Object) {
   const VarDecl *V = Object.Object.Root;
-  if (!V->hasLocalStorage() && !canBeVisibleIn(*Loop.C.Function, *V)) {
-    Notes.Hidden.insert(V);
-    P.UsesLog = true;
-    return refuseVolatile(P, V);
-  }
   // A variable declared in the body is dead at the head of a structured loop.
   // The head of a `goto` loop may be in its scope.
   if (Loop.Declared.count(V)) {
@@ -490,7 +485,8 @@ void ShadowPlan::addObject(Place &P, const LoopCycles &Loop,
         ("a jump bypasses the declaration of '" + V->getName() + "'").str();
     return;
   }
-  if (logsInstead(P, Object))
+  if (logsInstead(P, Object,
+                  V->hasLocalStorage() || canBeVisibleIn(*Loop.C.Function, *V)))
     return;
   ShadowVariable &S = P.Shadow.emplace_back(ShadowVariable{Object});
   const QualType T = V->getType();
@@ -657,13 +653,7 @@ void ShadowPlan::planRecursion(Place &P) {
       refusePolled(P, V);
     if (!Read || Bit >= Whole.Mods.size() || !Whole.Mods.test(Bit))
       continue;
-    if (!isVisibleIn(F, *V)) {
-      Notes.Hidden.insert(V);
-      P.UsesLog = true;
-      refuseVolatile(P, V);
-      continue;
-    }
-    if (!logsInstead(P, {{V}}))
+    if (!logsInstead(P, {{V}}, isVisibleIn(F, *V)))
       P.Shadow.push_back({{{V}}});
   }
   if (Whole.WritesMemory && (Whole.ReadsMemory || Escaped))

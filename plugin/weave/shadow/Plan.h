@@ -195,7 +195,8 @@ struct PlanOptions : EffectOptions {
 class NotePlan {
 public:
   /// The arguments must outlive this object.
-  NotePlan(UnitCFAs &Unit, const UnitEffects &Effects);
+  NotePlan(UnitCFAs &Unit, const UnitEffects &Effects)
+      : Unit(Unit), Effects(Effects) {}
 
   bool UsesLog = false;
   /// The globals that are part of the state of a loop or function but are
@@ -214,9 +215,12 @@ public:
   /// Adds \p N before the operation N.Subject of function \p I.
   void add(unsigned I, NoteAt N);
 
-  // These implement the ShadowPlan methods of the same names.
+  /// True if function \p I needs any bookkeeping code.
   bool hasNotes(unsigned I) const;
+  /// Returns the bookkeeping code to insert into function \p I.
   std::vector<NoteAt> notes(unsigned I);
+  /// Returns true if the write log may contain addresses within \p V, a local
+  /// variable of the function with index \p I, when the lifetime of \p V ends.
   bool isLogged(unsigned I, const clang::VarDecl *V) const;
 
 private:
@@ -248,25 +252,12 @@ public:
   ShadowPlan(UnitCFAs &Unit, const PlanOptions &Opts);
   ShadowPlan(const ShadowPlan &) = delete;
 
+  UnitEffects Effects;
+  NotePlan Notes;
   std::vector<Place> Places; ///< In source order.
   /// These return null if the loop or function is not instrumented.
   const Place *loopAt(unsigned Function, LocationId Head) const;
   const Place *functionAt(unsigned Function) const;
-  /// True if function I needs any bookkeeping code.
-  bool hasNotes(unsigned I) const { return Notes.hasNotes(I); }
-  /// Returns the bookkeeping code to insert into function I.
-  std::vector<NoteAt> notes(unsigned I) { return Notes.notes(I); }
-  bool usesLog() const { return Notes.UsesLog; }
-  /// Returns true if the write log may contain addresses within \p V, a local
-  /// variable of the function with index \p I, when the lifetime of \p V ends.
-  bool isLogged(unsigned I, const clang::VarDecl *V) const {
-    return Notes.isLogged(I, V);
-  }
-  bool isAddressTaken(const clang::VarDecl *V) const {
-    return Effects.isAddressTaken(V);
-  }
-  const UnitEffects &effects() const { return Effects; }
-  bool hasConcurrency() const { return Effects.hasConcurrency(); }
   /// Returns why the program may fail to terminate even if all loops and
   /// recursions do, and the function concerned. The reason may be empty.
   std::pair<std::string, clang::SourceLocation> findOtherNontermination() const;
@@ -281,7 +272,8 @@ private:
   void addObject(Place &P, const LoopCycles &Loop, const SlicedObject &Object);
   bool isTooLarge(const SlicedObject &S) const;
   /// Returns true, and logs the writes to \p Object, if a copy of it is impractical.
-  bool logsInstead(Place &P, const SlicedObject &Object);
+  /// \p IsVisible is false if it cannot be named at \p P.
+  bool logsInstead(Place &P, const SlicedObject &Object, bool IsVisible);
   void findArgumentReads(Place &P, const LoopCycles &Loop);
   /// \p BreaksCycle is true if recursionPlaces() has chosen the function.
   void planFunction(unsigned I, bool BreaksCycle);
@@ -295,12 +287,10 @@ private:
   bool passesOwnAddresses();
   void finishPlace(Place &P, const Effect &Whole);
   void addPlace(Place P);
-  bool isWanted(unsigned I, const LocationId *Head);
+  bool isWanted(unsigned I, const Location *Head);
 
   UnitCFAs &Unit;
-  UnitEffects Effects;
   PlanOptions Opts;
-  NotePlan Notes;
   bool HasIndirectRecursion = false;
   std::optional<bool> PassesOwnAddresses; ///< Computed on demand.
   llvm::DenseMap<std::pair<unsigned, unsigned>, unsigned> LoopIndex;
