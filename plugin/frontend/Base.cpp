@@ -10,15 +10,11 @@
 using namespace clang;
 
 namespace transver {
-namespace {
 
-class Outliner : public ASTConsumer {
-public:
-  Outliner(CompilerInstance &CI, Covered &Runs) : Runs(Runs) {
-    CI.getDiagnostics().setIgnoreAllWarnings(true);
-  }
-
-  void HandleTranslationUnit(ASTContext &Context) override {
+static std::unique_ptr<ASTConsumer> createOutliner(CompilerInstance &CI,
+                                                   Covered &Runs) {
+  CI.getDiagnostics().setIgnoreAllWarnings(true);
+  return afterParsing([&Runs](ASTContext &Context) {
     if (Context.getDiagnostics().hasErrorOccurred())
       return;
     dropTemporaries(Context);
@@ -26,13 +22,8 @@ public:
       UnitCFAs Unit(Context);
       Runs.BaseOutline = std::make_shared<Outline>(outlineOf(Unit));
     });
-  }
-
-private:
-  Covered &Runs;
-};
-
-} // namespace
+  });
+}
 
 bool readBase(CompilerInstance &CI, const FrontendInputFile &Input,
               Covered &Runs) {
@@ -43,11 +34,10 @@ bool readBase(CompilerInstance &CI, const FrontendInputFile &Input,
                        compat::endsWith(Runs.Base, ".i"));
   const bool IsThere =
       Runs.Base != "-" && llvm::sys::fs::is_regular_file(Runs.Base);
-  if (IsThere &&
-      parseInNestedCompiler(CI, FrontendInputFile(Runs.Base, Kind),
-                            [&](CompilerInstance &Nested) {
-                              return std::make_unique<Outliner>(Nested, Runs);
-                            }))
+  if (IsThere && parseInNestedCompiler(CI, FrontendInputFile(Runs.Base, Kind),
+                                       [&](CompilerInstance &Nested) {
+                                         return createOutliner(Nested, Runs);
+                                       }))
     return true;
   error(CI.getDiagnostics(),
         "the base '" + Runs.Base +

@@ -1,7 +1,7 @@
 //===- Blame.cpp - Type errors in the user's automata ---------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "frontend/Blame.h"
+#include "frontend/Job.h"
 #include "output/Object.h"
 #include "weave/Origins.h"
 #include "weave/unit/Ghosts.h"
@@ -73,22 +73,21 @@ std::string weaveWithMarks(const Job &J, OriginMarks &Marks) {
 
 } // namespace
 
-bool hasCustomAutomata(const LoadedAutomata &Automata) {
-  return llvm::any_of(Automata.Entries, [](auto &E) { return E->IsCustom; });
-}
-
-bool blameAutomaton(const Job &J, DiagnosticsEngine::Level Level) {
-  if (!hasCustomAutomata(*J.Automata))
+/// Call this when the output does not compile. If C in a user's automaton is at
+/// fault, reports Clang's error there with \p Level and returns true.
+/// weave/Origins.h describes how it is found.
+bool Job::blameAutomaton(DiagnosticsEngine::Level Level) const {
+  if (!Automata->hasCustom())
     return false;
   OriginMarks Marks;
-  const std::string Text = weaveWithMarks(J, Marks);
-  MarkedError Found(Marks, Text, getProfileInfo(J.Opts.Prof).Syntax.Builtins);
+  const std::string Text = weaveWithMarks(*this, Marks);
+  MarkedError Found(Marks, Text, getProfileInfo(Opts.Prof).Syntax.Builtins);
   parseText(
-      J.CI, Text, unitName(J.Input),
+      CI, Text, unitName(Input),
       [](CompilerInstance &) { return std::make_unique<ASTConsumer>(); },
       &Found);
   if (Found.From)
-    Found.From->report(J.CI.getDiagnostics(), Level,
+    Found.From->report(CI.getDiagnostics(), Level,
                        (Found.Message + (Level == DiagnosticsEngine::Warning
                                              ? "; writing the program unchanged"
                                              : ""))

@@ -80,41 +80,33 @@ void dumpAutomata(raw_ostream &OS, const LoadedAutomata &Automata,
 
 } // namespace
 
-static llvm::Error dumpAnalysis(raw_ostream &OS, StringRef Name,
-                                ASTContext &Unit) {
+static bool dumpAnalysis(Job &J, raw_ostream &OS) {
   std::string Names;
   for (const auto &Analysis : DumpableAnalyses) {
-    if (Analysis.Name == Name) {
-      Analysis.Dump(OS, Unit);
-      return llvm::Error::success();
+    if (Analysis.Name == J.Opts.DumpAnalysis) {
+      Analysis.Dump(OS, *J.Context);
+      return true;
     }
     Names += (Names.empty() ? "" : ", ") + Analysis.Name.str();
   }
-  return llvm::createStringError(
-      llvm::inconvertibleErrorCode(),
-      "invalid value '" + Name +
-          "' for option 'dump-analysis'; expected one of " + Names);
+  return J.fail("invalid value '" + J.Opts.DumpAnalysis +
+                "' for option 'dump-analysis'; expected one of " + Names);
 }
 
 /// Reads the results of a partial verification from the file Opts.Findings
 /// (shared/Findings.h), and prints a condition automaton that accepts the
 /// executions already verified.
-static bool writeCondition(const Options &Opts, ASTContext &Context,
-                           const TokenBuffer &Tokens, raw_ostream &OS) {
-  const std::string &Path = Opts.Findings;
-  DiagnosticsEngine &Diags = Context.getDiagnostics();
+static bool writeCondition(Job &J, raw_ostream &OS) {
+  const std::string &Path = J.Opts.Findings;
   auto Buffer = readInput(Path);
-  if (!Buffer) {
-    error(Diags, "cannot read findings '" + Path +
-                     "': " + toString(Buffer.takeError()));
-    return false;
-  }
+  if (!Buffer)
+    return J.fail("cannot read findings '" + Path +
+                  "': " + toString(Buffer.takeError()));
   auto Found = parseFindings((*Buffer)->getBuffer());
-  if (!Found) {
-    error(Diags, "'" + Path + "': " + toString(Found.takeError()));
-    return false;
-  }
-  OS << produceCondition(*Found, Context, Tokens, Opts.UsesValueAnalysis);
+  if (!Found)
+    return J.fail("'" + Path + "': " + toString(Found.takeError()));
+  OS << produceCondition(*Found, *J.Context, *J.Tokens,
+                         J.Opts.UsesValueAnalysis);
   return true;
 }
 
@@ -123,10 +115,9 @@ bool Job::dump() {
   if (Opts.DumpAutomaton != DumpKind::None)
     dumpAutomata(OS, *Automata, Opts.DumpAutomaton);
   dumpUnit(OS, *Context, Opts);
-  if (!Opts.DumpAnalysis.empty())
-    if (llvm::Error E = dumpAnalysis(OS, Opts.DumpAnalysis, *Context))
-      return fail(toString(std::move(E)));
-  if (!Opts.Findings.empty() && !writeCondition(Opts, *Context, *Tokens, OS))
+  if (!Opts.DumpAnalysis.empty() && !dumpAnalysis(*this, OS))
+    return false;
+  if (!Opts.Findings.empty() && !writeCondition(*this, OS))
     return false;
   if (!Opts.isReducerDump())
     return true;

@@ -1,7 +1,6 @@
 //===- Finish.cpp - The stages after printing -----------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "frontend/Blame.h"
 #include "frontend/Job.h"
 #include "frontend/SecondStage.h"
 #include "output/Coverage.h"
@@ -13,9 +12,7 @@
 #include "support/Compat.h"
 #include "support/ast/HostedScope.h"
 #include "support/source/CBMCDialect.h"
-#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
-#include <set>
 
 using namespace clang;
 
@@ -54,26 +51,6 @@ struct Job::FirstError : DiagnosticConsumer {
   std::string File;
   unsigned Line = 1;
 };
-
-namespace {
-
-/// Computes the program features for the report (output/ProgramFacts.h), if
-/// requested.
-struct FactsConsumer : ASTConsumer {
-  explicit FactsConsumer(std::optional<reported::ProgramFacts> *Facts)
-      : Facts(Facts) {}
-
-  void HandleTranslationUnit(ASTContext &Context) override {
-    const HostedScope Hosted(Context);
-    if (Facts)
-      *Facts = collectProgramFacts(Context);
-  }
-
-  /// Receives the result; null if it is not requested.
-  std::optional<reported::ProgramFacts> *Facts;
-};
-
-} // namespace
 
 /// Lowers the transformed program New for the output profile and checks
 /// that the result compiles, unless a later step parses it anyway. If the
@@ -125,7 +102,7 @@ bool Job::verify(FirstError &Found) {
                    Opts.LoopAbstraction == LoopAbstractionKind::Induction;
   // The compiler would show a mistake of the user's automaton in generated code.
   const bool IsParsedAnyway =
-      (Result && !hasCustomAutomata(*Automata)) || Automata->Then;
+      (Result && !Automata->hasCustom()) || Automata->Then;
   const bool MustCheck =
       !New.Unchanged &&
       (Opts.FallsBack || (Opts.Verify == VerifyMode::Yes && !IsParsedAnyway));
@@ -139,8 +116,11 @@ bool Job::verify(FirstError &Found) {
           Parsed = TokenBuffer::attach(Nested.getPreprocessor());
           acceptCBMCDialect(Nested, *Parsed);
         }
-        return std::make_unique<FactsConsumer>(needsFacts() ? &OutputFacts
-                                                            : nullptr);
+        return afterParsing([this](ASTContext &Output) {
+          const HostedScope Hosted(Output);
+          if (needsFacts())
+            OutputFacts = collectProgramFacts(Output);
+        });
       },
       &Found);
   if (Found.Message.empty())
@@ -158,7 +138,7 @@ bool Job::reportOutputError(const FirstError &Found) {
   const bool FallsBack = Opts.FallsBack && !Result;
   const auto Level =
       FallsBack ? DiagnosticsEngine::Warning : DiagnosticsEngine::Error;
-  if (blameAutomaton(*this, Level))
+  if (blameAutomaton(Level))
     return FallsBack;
   SourceManager &SM = CI.getSourceManager();
   const auto File = CI.getFileManager().getOptionalFileRef(Found.File);
@@ -208,15 +188,12 @@ bool Job::restoreSource() {
     New.Text = std::move(*Text);
     return true;
   }
-  DiagnosticsEngine &Diags = CI.getDiagnostics();
   const std::string Reason =
       "cannot keep the source text, because " + toString(Text.takeError());
-  if (Opts.Form == OutputForm::Readable) {
-    error(Diags, Reason);
-    return false;
-  }
+  if (Opts.Form == OutputForm::Readable)
+    return fail(Reason);
   if (!Opts.IsQuiet)
-    diagnose(Diags, DiagnosticsEngine::Remark, {},
+    diagnose(CI.getDiagnostics(), DiagnosticsEngine::Remark, {},
              "%0; writing the preprocessed form")
         << Reason;
   Opts.IsReadable = false;
@@ -253,7 +230,7 @@ bool Job::runSecondStage() {
                                             Automata->SecondStageAutomata,
                                             Input, Result);
                  }) &&
-      !blameAutomaton(*this, DiagnosticsEngine::Error))
+      !blameAutomaton(DiagnosticsEngine::Error))
     error(CI.getDiagnostics(),
           "the second transformation stage failed on the instrumented program");
   return false;

@@ -110,6 +110,7 @@ private:
   bool lowerForProfile(FirstError &Found);
   bool verify(FirstError &Found);
   bool reportOutputError(const FirstError &Found);
+  bool blameAutomaton(clang::DiagnosticsEngine::Level Level) const; // Blame.cpp
   bool fallBack();
 
   std::string *const Result;

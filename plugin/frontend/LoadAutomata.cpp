@@ -149,27 +149,20 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
   std::vector<std::string> Directories = propertyDirectories();
   for (const Options::Source &Source : Opts.Automata) {
     auto E = std::make_unique<LoadedAutomata::Entry>();
-    if (Source.IsFile) {
-      auto Buffer = readTextFile(Source.Name);
-      if (!Buffer) {
-        error(Diags, "cannot read automaton '" + Source.Name +
-                         "': " + Buffer.getError().message());
-        Good = false;
-        continue;
-      }
+    if (!Source.IsFile) {
+      E->Property = Source.Name;
+      if (auto Buffer = loadProperty(Source.Name, Directories))
+        E->Text.Buffers.push_back(std::move(Buffer));
+      else
+        error(Diags, "cannot read property '" + Source.Name + "'");
+    } else if (auto Buffer = readTextFile(Source.Name)) {
       E->Text.Buffers.push_back(std::move(*Buffer));
     } else {
-      std::unique_ptr<llvm::MemoryBuffer> Buffer =
-          loadProperty(Source.Name, Directories);
-      if (!Buffer) {
-        error(Diags, "cannot read property '" + Source.Name + "'");
-        Good = false;
-        continue;
-      }
-      E->Text.Buffers.push_back(std::move(Buffer));
-      E->Property = Source.Name;
+      error(Diags, "cannot read automaton '" + Source.Name +
+                       "': " + Buffer.getError().message());
     }
-    if (!substitutePlaceholders(Opts, Source.Name, *E, Diags)) {
+    if (E->Text.Buffers.empty() ||
+        !substitutePlaceholders(Opts, Source.Name, *E, Diags)) {
       Good = false;
       continue;
     }

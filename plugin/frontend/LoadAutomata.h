@@ -36,6 +36,11 @@ struct LoadedAutomata {
   /// Returns the files that the automata were read from.
   std::vector<std::string> files() const;
 
+  /// Returns true if the user wrote or changed one of the automata.
+  bool hasCustom() const {
+    return llvm::any_of(Entries, [](auto &E) { return E->IsCustom; });
+  }
+
   /// Returns all automata in command-line order.
   std::vector<WovenAutomaton> all() const;
 };

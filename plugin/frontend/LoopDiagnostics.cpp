@@ -7,6 +7,7 @@
 #include "frontend/Job.h"
 #include "product/Product.h"
 #include "support/Compat.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 
@@ -29,10 +30,14 @@ public:
 
 private:
   void diagnoseUnit(ASTContext &Context) {
+    std::vector<const Stmt *> Loops;
     for (const Decl *D : Context.getTranslationUnitDecl()->decls())
       if (const auto *F = dyn_cast<FunctionDecl>(D);
           F && F->doesThisDeclarationHaveABody())
-        collectLoops(*F, F->getBody());
+        forEachIn(F->getBody(), [&](const Stmt *S) {
+          if (isa<ForStmt, WhileStmt, DoStmt>(S) && isOfInterest(*F, *S))
+            Loops.push_back(S);
+        });
     if (Loops.empty())
       return;
     UnitCFAs CFAs(Context);
@@ -51,15 +56,6 @@ private:
                "transver: this loop ends; ranking function: " +
                    Found->second.RankingFunction);
     }
-  }
-
-  void collectLoops(const FunctionDecl &F, const Stmt *S) {
-    if (!S)
-      return;
-    if (isa<ForStmt, WhileStmt, DoStmt>(S) && isOfInterest(F, *S))
-      Loops.push_back(S);
-    for (const Stmt *Child : S->children())
-      collectLoops(F, Child);
   }
 
   bool isOfInterest(const FunctionDecl &F, const Stmt &Loop) const {
@@ -84,7 +80,6 @@ private:
   CompilerInstance &CI;
   Options Opts;
   AnnotationCommentHandler Comments{Opts.IgnoreRules, Opts.Preconditions};
-  std::vector<const Stmt *> Loops;
 };
 
 } // namespace

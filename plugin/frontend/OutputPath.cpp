@@ -185,26 +185,25 @@ void removeEarlierOutputs(const Options &Opts, ArrayRef<std::string> Inputs) {
 
 bool chooseOutput(const CompilerInstance &CI, StringRef Input,
                   ArrayRef<std::string> Models, Options &Opts) {
-  DiagnosticsEngine &Diags = CI.getDiagnostics();
+  const auto Fail = [&](const Twine &Text) {
+    error(CI.getDiagnostics(), Text);
+    return false;
+  };
   const auto IsFile = [](StringRef Path) {
     return !Path.empty() && Path != "-" && !compat::startsWith(Path, "/dev/");
   };
   const bool IsNamed = IsFile(Opts.Output), HasDefault = Opts.Output.empty();
   if (!Opts.OutputDir.empty()) {
     llvm::Expected<std::string> Mirror = createMirror(Input, Opts);
-    if (!Mirror) {
-      error(Diags, toString(Mirror.takeError()));
-      return false;
-    }
+    if (!Mirror)
+      return Fail(toString(Mirror.takeError()));
     Opts.Output = *Mirror + stemOfInput(Input).str() + outputSuffix(Opts);
   } else if (Opts.Output.empty() && Opts.Emit == EmitKind::Text) {
     Opts.Output =
         Opts.isDump() ? "-" : stemOfObject(CI, Input) + outputSuffix(Opts);
   }
-  if (IsFile(Opts.Output) && isSamePath(Opts.Output, Opts.Report)) {
-    error(Diags, "'" + Opts.Output + "' is the name of two outputs");
-    return false;
-  }
+  if (IsFile(Opts.Output) && isSamePath(Opts.Output, Opts.Report))
+    return Fail("'" + Opts.Output + "' is the name of two outputs");
   if (const std::string Other =
           findSibling(Input,
                       [&](StringRef Source) {
@@ -213,19 +212,15 @@ bool chooseOutput(const CompilerInstance &CI, StringRef Input,
                                 Opts.OutputDir.empty() &&
                                 path::stem(Source) == path::stem(Input));
                       });
-      !Other.empty()) {
-    error(Diags, "'" + Input + "' and '" + Other + "' would both write '" +
-                     (IsFile(Opts.Report) ? Opts.Report : Opts.Output) +
-                     "'; use 'output-dir=DIR', or one command for each");
-    return false;
-  }
+      !Other.empty())
+    return Fail("'" + Input + "' and '" + Other + "' would both write '" +
+                (IsFile(Opts.Report) ? Opts.Report : Opts.Output) +
+                "'; use 'output-dir=DIR', or one command for each");
   const std::vector<std::string> Inputs = inputsOf(Input, Opts, Models);
   for (const std::string &File : {Opts.Output, Opts.Report})
     if (const std::string Objection = objectionToWriting(File, Inputs);
-        !Objection.empty()) {
-      error(Diags, Objection);
-      return false;
-    }
+        !Objection.empty())
+      return Fail(Objection);
   removeEarlierOutputs(Opts, Inputs);
   // On a hit, the plugin does not run, but ccache repeats this message. It is
   // not about the program, so neither -w nor -Werror applies to it.

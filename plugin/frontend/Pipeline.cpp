@@ -109,8 +109,7 @@ class JobConsumer : public ASTConsumer {
 public:
   explicit JobConsumer(std::unique_ptr<Job> Own) : J(std::move(Own)) {
     Preprocessor &PP = J->CI.getPreprocessor();
-    J->Tokens = TokenBuffer::attach(PP);
-    PP.addPPCallbacks(createUnprintableDetector(*J->Tokens));
+    J->Tokens = recordTokens(PP);
     // The analyses would misread an implication.
     if (J->Opts.IsStandalone && !J->Opts.UsesValueAnalysis)
       acceptCBMCDialect(J->CI, *J->Tokens);

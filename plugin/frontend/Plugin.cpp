@@ -142,11 +142,10 @@ private:
   static bool checkLanguage(const CompilerInstance &CI,
                             const FrontendInputFile &Input) {
     const char *Name = otherLanguage(CI, Input);
-    if (!Name)
-      return true;
-    error(CI.getDiagnostics(),
-          Twine("cannot transform ") + Name + " input; only C is supported");
-    return false;
+    if (Name)
+      error(CI.getDiagnostics(),
+            Twine("cannot transform ") + Name + " input; only C is supported");
+    return !Name;
   }
 
   /// Reports an error and returns false if the requested source-based coverage

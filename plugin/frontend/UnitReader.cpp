@@ -35,28 +35,6 @@ private:
   TokenBuffer &Tokens;
 };
 
-class UnitTextBuilder : public ASTConsumer {
-public:
-  UnitTextBuilder(CompilerInstance &CI, UnitText &Unit)
-      : CI(CI), Unit(Unit), Tokens(TokenBuffer::attach(CI.getPreprocessor())) {
-    CI.getPreprocessor().addPPCallbacks(createUnprintableDetector(*Tokens));
-  }
-
-  void HandleTranslationUnit(ASTContext &Context) override {
-    DiagnosticsEngine &Diags = CI.getDiagnostics();
-    if (Diags.hasErrorOccurred() || Diags.hasUncompilableErrorOccurred())
-      return;
-    finishParsing(Context, *Tokens);
-    compat::runOnThread(StackBytes,
-                        [&] { buildUnitText(Context, *Tokens, Unit); });
-  }
-
-private:
-  CompilerInstance &CI;
-  UnitText &Unit;
-  std::unique_ptr<TokenBuffer> Tokens;
-};
-
 /// Returns true if the declaration \p D spells the attribute \p Name.
 bool spellsAttribute(const Decl &D, StringRef Name, const TokenBuffer &Tokens) {
   TokenIndex I = Tokens.indexOf(D.getLocation());
@@ -180,13 +158,23 @@ void finishParsing(ASTContext &Context, TokenBuffer &Tokens) {
   }
 }
 
-std::unique_ptr<PPCallbacks> createUnprintableDetector(TokenBuffer &Tokens) {
-  return std::make_unique<UnprintableDetector>(Tokens);
+std::unique_ptr<TokenBuffer> recordTokens(Preprocessor &PP) {
+  std::unique_ptr<TokenBuffer> Tokens = TokenBuffer::attach(PP);
+  PP.addPPCallbacks(std::make_unique<UnprintableDetector>(*Tokens));
+  return Tokens;
 }
 
 std::unique_ptr<ASTConsumer> createUnitTextBuilder(CompilerInstance &CI,
                                                    UnitText &Unit) {
-  return std::make_unique<UnitTextBuilder>(CI, Unit);
+  return afterParsing([&Unit, Tokens = recordTokens(CI.getPreprocessor())](
+                          ASTContext &Context) {
+    const DiagnosticsEngine &Diags = Context.getDiagnostics();
+    if (Diags.hasErrorOccurred() || Diags.hasUncompilableErrorOccurred())
+      return;
+    finishParsing(Context, *Tokens);
+    compat::runOnThread(StackBytes,
+                        [&] { buildUnitText(Context, *Tokens, Unit); });
+  });
 }
 
 } // namespace transver

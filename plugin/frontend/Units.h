@@ -23,10 +23,9 @@ namespace transver {
 /// It is large because real programs contain sums of 30,000 terms.
 constexpr unsigned StackBytes = 256u << 20;
 
-/// Creates preprocessor callbacks that record in \p Tokens the first directive
-/// that cannot be reproduced in the output, such as `#embed`.
-std::unique_ptr<clang::PPCallbacks>
-createUnprintableDetector(TokenBuffer &Tokens);
+/// Starts to record the tokens of \p PP, and the first directive that cannot be
+/// reproduced in the output, such as `#embed`.
+std::unique_ptr<TokenBuffer> recordTokens(clang::Preprocessor &PP);
 
 /// Prepares a parsed unit for the transformation, and records in \p Tokens the
 /// attributes with which GCC would run code that Clang does not.

@@ -1,7 +1,16 @@
 //===- ApproximateChecks.cpp - Sources of false alarms --------------------===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// A replay confirms an alarm by running the instrumented program, so it cannot
+// expose a check that is itself too strict. This syntactic query finds the
+// constructs for which that happens: storage that the leak check does not scan,
+// objects that are larger than their types, and initialization that is not
+// tracked. For such a program, the driver reports a memory violation only if a
+// sanitizer shows it in the unmodified program too.
+//
+//===----------------------------------------------------------------------===//
 
-#include "output/ApproximateChecks.h"
+#include "output/ProgramFacts.h"
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"

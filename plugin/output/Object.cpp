@@ -40,22 +40,19 @@ public:
   std::vector<File> Files;
 };
 
-/// Creates the AST consumer for a nested compiler.
-using Consumers =
-    llvm::function_ref<std::unique_ptr<ASTConsumer>(CompilerInstance &)>;
-
 /// The action of a nested compiler. It derives from PreprocessorFrontendAction
 /// and builds the AST itself, because Clang adds the consumers of all plugins
 /// to AST actions, and they must run only in the outer compiler.
 class NestedAction : public PreprocessorFrontendAction {
 public:
-  NestedAction(Consumers Transformer, ReadFiles &Files)
+  NestedAction(ConsumerFactory Transformer, ReadFiles *Files)
       : Transformer(Transformer), Files(Files) {}
 
 protected:
   void ExecuteAction() override {
     CompilerInstance &CI = getCompilerInstance();
-    Files.attachToPreprocessor(CI.getPreprocessor());
+    if (Files)
+      Files->attachToPreprocessor(CI.getPreprocessor());
     acceptGCCDialect(CI);
     CI.createASTContext();
     CI.setASTConsumer(Transformer(CI));
@@ -64,9 +61,17 @@ protected:
   }
 
 private:
-  Consumers Transformer;
-  ReadFiles &Files;
+  ConsumerFactory Transformer;
+  ReadFiles *Files;
 };
+
+/// Runs \p Nested, and returns false after an error. \p Files may be null.
+bool parseWith(CompilerInstance &Nested, ConsumerFactory Consumer,
+               ReadFiles *Files = nullptr) {
+  NestedAction Action(Consumer, Files);
+  return Nested.ExecuteAction(Action) &&
+         !Nested.getDiagnostics().hasErrorOccurred();
+}
 
 /// Forwards diagnostics to Target, and turns the transformation's errors into
 /// warnings, because the unit will be compiled unchanged.
@@ -137,6 +142,16 @@ std::shared_ptr<CompilerInvocation> nestedInvocation(CompilerInstance &Outer) {
   return Invocation;
 }
 
+/// Makes \p Text the input file, under the buffer's name, and disables warnings.
+void setInput(CompilerInvocation &Invocation,
+              std::unique_ptr<llvm::MemoryBuffer> Text) {
+  const StringRef Name = Text->getBufferIdentifier();
+  Invocation.getFrontendOpts().Inputs.emplace_back(Name,
+                                                   InputKind(Language::C));
+  Invocation.getPreprocessorOpts().addRemappedFile(Name, Text.release());
+  Invocation.getDiagnosticOpts().IgnoreWarnings = true;
+}
+
 StringRef nameOf(const FrontendInputFile &Input) {
   return unitName(Input.isFile() ? Input.getFile() : "-");
 }
@@ -145,7 +160,8 @@ StringRef nameOf(const FrontendInputFile &Input) {
 /// error, which Outer's diagnostic client has shown. If the unit is valid C and
 /// Reason is not null, it receives the reason for the failure.
 bool runNested(CompilerInstance &Outer, const FrontendInputFile &Input,
-               Consumers Transformer, ReadFiles &Files, std::string *Reason) {
+               ConsumerFactory Transformer, ReadFiles *Files,
+               std::string *Reason) {
   std::shared_ptr<CompilerInvocation> Invocation = nestedInvocation(Outer);
   FrontendOptions &Front = Invocation->getFrontendOpts();
   SourceManager &SM = Outer.getSourceManager();
@@ -170,13 +186,11 @@ bool runNested(CompilerInstance &Outer, const FrontendInputFile &Input,
       createNested(Outer, std::move(Invocation),
                    Reason ? new Downgrade(Client, *Reason)
                           : new ForwardingDiagnosticConsumer(Client));
-  NestedAction Action(Transformer, Files);
-  bool Good = Nested->ExecuteAction(Action);
-  if (Reason && !Reason->empty()) {
+  const bool Good = parseWith(*Nested, Transformer, Files);
+  if (Reason && !Reason->empty())
     diagnose(Nested->getDiagnostics(), DiagnosticsEngine::Note, {},
              "compiling this translation unit without instrumentation");
-  }
-  return Good && !Nested->getDiagnostics().hasErrorOccurred();
+  return Good;
 }
 
 /// Makes Text the main file of a compiler that has not started to lex.
@@ -209,20 +223,6 @@ void notePlain(CompilerInstance &CI, StringRef Name, StringRef Reason) {
   // source anyway.
   CI.getPreprocessorOpts().ImplicitPCHInclude.clear();
 }
-
-/// Re-enables warnings after parsing, for the back end.
-class ResumeWarnings : public ASTConsumer {
-public:
-  ResumeWarnings(DiagnosticsEngine &Diags, bool Ignored)
-      : Diags(Diags), Ignored(Ignored) {}
-  void HandleTranslationUnit(ASTContext &) override {
-    Diags.setIgnoreAllWarnings(Ignored);
-  }
-
-private:
-  DiagnosticsEngine &Diags;
-  bool Ignored;
-};
 
 /// Makes Outer fail and compile an empty unit.
 std::unique_ptr<ASTConsumer> stop(CompilerInstance &Outer) {
@@ -282,13 +282,26 @@ continueWith(CompilerInstance &Outer, StringRef Text, StringRef Name,
   // Raise the bracket nesting limit. Instrumented code nests deeper than the
   // original, which has already been checked against the limit.
   Outer.getLangOpts().BracketDepth *= 8;
-  // The nested compiler has already shown the front end's warnings.
+  // The nested compiler has already shown the front end's warnings. Re-enable
+  // them after parsing, for the back end.
   bool Ignored = Diags.getIgnoreAllWarnings();
   Diags.setIgnoreAllWarnings(true);
-  return std::make_unique<ResumeWarnings>(Diags, Ignored);
+  return afterParsing(
+      [&Diags, Ignored](ASTContext &) { Diags.setIgnoreAllWarnings(Ignored); });
 }
 
 } // namespace
+
+std::unique_ptr<ASTConsumer>
+afterParsing(llvm::unique_function<void(ASTContext &)> Run) {
+  struct Consumer : ASTConsumer {
+    llvm::unique_function<void(ASTContext &)> Run;
+    void HandleTranslationUnit(ASTContext &Context) override { Run(Context); }
+  };
+  auto Result = std::make_unique<Consumer>();
+  Result->Run = std::move(Run);
+  return Result;
+}
 
 std::unique_ptr<ASTConsumer>
 compileTransformed(CompilerInstance &Outer, const FrontendInputFile &Input,
@@ -298,8 +311,8 @@ compileTransformed(CompilerInstance &Outer, const FrontendInputFile &Input,
   ReadFiles Read;
   bool Good = runNested(
       Outer, Input,
-      [&](CompilerInstance &Nested) { return Transformer(Nested, Text); }, Read,
-      FallsBack ? &Reason : nullptr);
+      [&](CompilerInstance &Nested) { return Transformer(Nested, Text); },
+      &Read, FallsBack ? &Reason : nullptr);
   if (!Good && Reason.empty())
     return stop(Outer);
   if (!Good) {
@@ -314,8 +327,9 @@ compileJoined(CompilerInstance &Outer, const FrontendInputFile &Input,
               llvm::ArrayRef<std::string> MoreFiles,
               llvm::function_ref<bool(UnitParser, std::string &Text)> Join) {
   ReadFiles Read;
-  const auto Parse = [&](const FrontendInputFile &Unit, Consumers Consumer) {
-    return runNested(Outer, Unit, Consumer, Read, nullptr);
+  const auto Parse = [&](const FrontendInputFile &Unit,
+                         ConsumerFactory Consumer) {
+    return runNested(Outer, Unit, Consumer, &Read, nullptr);
   };
   std::string Text;
   if (!Join(Parse, Text))
@@ -324,17 +338,15 @@ compileJoined(CompilerInstance &Outer, const FrontendInputFile &Input,
 }
 
 bool parseInNestedCompiler(CompilerInstance &Outer,
-                           const FrontendInputFile &Input, Consumers Consumer) {
-  ReadFiles Files;
-  return runNested(Outer, Input, Consumer, Files, nullptr);
+                           const FrontendInputFile &Input,
+                           ConsumerFactory Consumer) {
+  return runNested(Outer, Input, Consumer, nullptr, nullptr);
 }
 
 bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
-               Consumers Consumer, DiagnosticConsumer *Listener) {
+               ConsumerFactory Consumer, DiagnosticConsumer *Listener) {
   std::shared_ptr<CompilerInvocation> Invocation = nestedInvocation(Outer);
   PreprocessorOptions &Preprocessing = Invocation->getPreprocessorOpts();
-  Preprocessing.addRemappedFile(
-      Name, llvm::MemoryBuffer::getMemBufferCopy(Text, Name).release());
   // The text is already preprocessed.
   Preprocessing.UsePredefines = false;
   Preprocessing.Macros.clear();
@@ -343,23 +355,17 @@ bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
   Preprocessing.ImplicitPCHInclude.clear();
   for (const auto &[Macro, Body] : c::unrollingMacros(Text))
     Preprocessing.addMacroDef(Macro + "=" + Body);
-  Invocation->getFrontendOpts().Inputs.emplace_back(Name,
-                                                    InputKind(Language::C));
   // Warnings about the original have been shown.
-  Invocation->getDiagnosticOpts().IgnoreWarnings = true;
+  setInput(*Invocation, llvm::MemoryBuffer::getMemBufferCopy(Text, Name));
   if (Listener)
     Invocation->getDiagnosticOpts().ErrorLimit = 0;
-
-  ReadFiles Files;
   std::unique_ptr<CompilerInstance> Nested = createNested(
       Outer, std::move(Invocation),
       new ForwardingDiagnosticConsumer(
           Listener ? *Listener : *Outer.getDiagnostics().getClient()));
   // Instrumented code nests deeper than the original.
   Nested->getLangOpts().BracketDepth *= 8;
-  NestedAction Action(Consumer, Files);
-  return Nested->ExecuteAction(Action) &&
-         !Nested->getDiagnostics().hasErrorOccurred();
+  return parseWith(*Nested, Consumer);
 }
 
 bool preprocessText(CompilerInstance &Outer, const std::string &Text,
@@ -376,20 +382,20 @@ bool preprocessText(CompilerInstance &Outer, const std::string &Text,
   Invocation->getPreprocessorOpts().Macros.clear();
   Invocation->getPreprocessorOpts().Includes.clear();
   Invocation->getPreprocessorOpts().MacroIncludes.clear();
-  Invocation->getPreprocessorOpts().addRemappedFile(
-      Name, llvm::MemoryBuffer::getMemBuffer(Text, Name).release());
-  Invocation->getFrontendOpts().Inputs.emplace_back(Name,
-                                                    InputKind(Language::C));
-  Invocation->getDiagnosticOpts().IgnoreWarnings = true;
+  setInput(*Invocation, llvm::MemoryBuffer::getMemBuffer(Text, Name));
   std::unique_ptr<CompilerInstance> Nested = compat::nestedCompiler(
       Outer, std::move(Invocation), new IgnoringDiagConsumer);
   return Nested->ExecuteAction(Action) &&
          !Nested->getDiagnostics().hasErrorOccurred();
 }
 
-/// Returns the default include paths of Clang's driver for Outer's target.
-static std::vector<HeaderSearchOptions::Entry>
-defaultIncludePaths(const CompilerInstance &Outer) {
+/// Clang's driver passes no include paths for preprocessed input. Gives \p
+/// Invocation the defaults for Outer's target in that case.
+static void ensureIncludePaths(const CompilerInstance &Outer,
+                               CompilerInvocation &Invocation) {
+  auto &Paths = Invocation.getHeaderSearchOpts().UserEntries;
+  if (!Paths.empty())
+    return;
   const std::string Program =
       llvm::sys::fs::getMainExecutable(nullptr, nullptr);
   const std::string Target = "--target=" + Outer.getTargetOpts().Triple;
@@ -398,31 +404,21 @@ defaultIncludePaths(const CompilerInstance &Outer) {
   std::unique_ptr<CompilerInvocation> Plain =
       compat::invocationOf({Program.c_str(), Target.c_str(), Sysroot.c_str(),
                             "-fsyntax-only", "x.c"});
-  return Plain ? Plain->getHeaderSearchOpts().UserEntries
-               : std::vector<HeaderSearchOptions::Entry>();
+  if (Plain)
+    Paths = Plain->getHeaderSearchOpts().UserEntries;
 }
 
 void parseSource(CompilerInstance &Outer, StringRef Text, StringRef Name,
-                 Consumers Consumer, DiagnosticConsumer &Listener) {
+                 ConsumerFactory Consumer, DiagnosticConsumer &Listener) {
   std::shared_ptr<CompilerInvocation> Invocation = nestedInvocation(Outer);
-  PreprocessorOptions &Preprocessing = Invocation->getPreprocessorOpts();
-  Preprocessing.addRemappedFile(
-      Name, llvm::MemoryBuffer::getMemBufferCopy(Text, Name).release());
-  Preprocessing.ImplicitPCHInclude.clear();
-  if (auto &Paths = Invocation->getHeaderSearchOpts().UserEntries;
-      Paths.empty())
-    Paths = defaultIncludePaths(Outer);
-  Invocation->getFrontendOpts().Inputs.emplace_back(Name,
-                                                    InputKind(Language::C));
-  Invocation->getDiagnosticOpts().IgnoreWarnings = true;
+  setInput(*Invocation, llvm::MemoryBuffer::getMemBufferCopy(Text, Name));
+  Invocation->getPreprocessorOpts().ImplicitPCHInclude.clear();
+  ensureIncludePaths(Outer, *Invocation);
   Invocation->getDiagnosticOpts().Pedantic = false;
   Invocation->getDiagnosticOpts().PedanticErrors = false;
-
-  ReadFiles Files;
-  NestedAction Action(Consumer, Files);
-  compat::nestedCompiler(Outer, std::move(Invocation),
-                         new ForwardingDiagnosticConsumer(Listener))
-      ->ExecuteAction(Action);
+  parseWith(*compat::nestedCompiler(Outer, std::move(Invocation),
+                                    new ForwardingDiagnosticConsumer(Listener)),
+            Consumer);
 }
 
 /// Returns Outer's invocation without the flags that concern only the program.
@@ -486,34 +482,21 @@ std::string describeProgramFlags(CompilerInstance &Outer) {
 }
 
 bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
-                    llvm::ArrayRef<std::string> Macros, Consumers Consumer,
-                    std::vector<std::string> &Read) {
+                    llvm::ArrayRef<std::string> Macros,
+                    ConsumerFactory Consumer, std::vector<std::string> &Read) {
   auto Buffer = llvm::MemoryBuffer::getFile(Path, /*IsText=*/true);
   if (!Buffer)
     return false;
   std::shared_ptr<CompilerInvocation> Invocation =
       modelInvocation(Outer, Macros);
-  Invocation->getPreprocessorOpts().addRemappedFile(
-      Path,
-      llvm::MemoryBuffer::getMemBufferCopy(
-          c::quote("# 1 $0 3\n$1", c::literal(ShownAs), (*Buffer)->getBuffer())
-              .str(),
-          Path)
-          .release());
-  HeaderSearchOptions &Headers = Invocation->getHeaderSearchOpts();
-  // The driver passes no include paths for preprocessed input.
-  if (Headers.UserEntries.empty())
-    Headers.UserEntries = defaultIncludePaths(Outer);
-  Invocation->getFrontendOpts().Inputs.emplace_back(Path,
-                                                    InputKind(Language::C));
-  Invocation->getDiagnosticOpts().IgnoreWarnings = true;
-
+  const Code Text =
+      c::quote("# 1 $0 3\n$1", c::literal(ShownAs), (*Buffer)->getBuffer());
+  setInput(*Invocation, llvm::MemoryBuffer::getMemBufferCopy(Text.str(), Path));
+  ensureIncludePaths(Outer, *Invocation);
   ReadFiles Files;
-  std::unique_ptr<CompilerInstance> Nested =
-      createNested(Outer, std::move(Invocation), new IgnoringDiagConsumer);
-  NestedAction Action(Consumer, Files);
-  const bool Compiles = Nested->ExecuteAction(Action) &&
-                        !Nested->getDiagnostics().hasErrorOccurred();
+  const bool Compiles = parseWith(
+      *createNested(Outer, std::move(Invocation), new IgnoringDiagConsumer),
+      Consumer, &Files);
   Read = {Path.str()};
   for (const ReadFiles::File &File : Files.Files)
     Read.push_back(File.Name);

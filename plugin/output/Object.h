@@ -15,11 +15,20 @@
 #include "clang/Frontend/CompilerInstance.h"
 #include "clang/Frontend/FrontendOptions.h"
 #include "llvm/ADT/ArrayRef.h"
+#include "llvm/ADT/FunctionExtras.h"
 #include <functional>
 #include <memory>
 #include <string>
 
 namespace transver {
+
+/// Creates the AST consumer for a nested compiler.
+using ConsumerFactory = llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
+    clang::CompilerInstance &)>;
+
+/// Returns a consumer that calls \p Run once the unit is parsed.
+std::unique_ptr<clang::ASTConsumer>
+afterParsing(llvm::unique_function<void(clang::ASTContext &)> Run);
 
 /// Creates a consumer that transforms what a compiler parses and stores the
 /// result in Text.
@@ -41,10 +50,8 @@ std::unique_ptr<clang::ASTConsumer> compileTransformed(
 
 /// Parses a unit with the consumer that the callback creates. Returns false after
 /// reporting an error.
-using UnitParser = llvm::function_ref<bool(
-    const clang::FrontendInputFile &,
-    llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
-        clang::CompilerInstance &)>)>;
+using UnitParser =
+    llvm::function_ref<bool(const clang::FrontendInputFile &, ConsumerFactory)>;
 
 /// Like compileTransformed(), for several units, of which Input is the first. Join parses and
 /// combines them, or returns false after reporting an error.
@@ -59,11 +66,9 @@ std::string describeProgramFlags(clang::CompilerInstance &Outer);
 
 /// Parses Input with Outer's options in a nested compiler. Returns false after
 /// reporting an error.
-bool parseInNestedCompiler(
-    clang::CompilerInstance &Outer, const clang::FrontendInputFile &Input,
-    llvm::function_ref<
-        std::unique_ptr<clang::ASTConsumer>(clang::CompilerInstance &)>
-        Consumer);
+bool parseInNestedCompiler(clang::CompilerInstance &Outer,
+                           const clang::FrontendInputFile &Input,
+                           ConsumerFactory Consumer);
 
 /// Returns Clang's name for the input file Input.
 inline llvm::StringRef unitName(llvm::StringRef Input) {
@@ -74,10 +79,7 @@ inline llvm::StringRef unitName(llvm::StringRef Input) {
 /// in a nested compiler with Outer's options. Diagnostics go to Listener if it
 /// is given. Returns false after an error.
 bool parseText(clang::CompilerInstance &Outer, llvm::StringRef Text,
-               llvm::StringRef Name,
-               llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
-                   clang::CompilerInstance &)>
-                   Consumer,
+               llvm::StringRef Name, ConsumerFactory Consumer,
                clang::DiagnosticConsumer *Listener = nullptr);
 
 /// Sets up a preprocessor with Outer's options for the source code Text, as the
@@ -90,10 +92,7 @@ bool preprocessText(clang::CompilerInstance &Outer, const std::string &Text,
 /// Like parseText(), for source that needs Outer's predefined macros and
 /// include paths.
 void parseSource(clang::CompilerInstance &Outer, llvm::StringRef Text,
-                 llvm::StringRef Name,
-                 llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
-                     clang::CompilerInstance &)>
-                     Consumer,
+                 llvm::StringRef Name, ConsumerFactory Consumer,
                  clang::DiagnosticConsumer &Listener);
 
 /// Parses the library model Path in a nested compiler, for Outer's target and
@@ -103,10 +102,7 @@ void parseSource(clang::CompilerInstance &Outer, llvm::StringRef Text,
 /// compile. Read receives the files on which the result depends.
 bool parseModelFile(clang::CompilerInstance &Outer, llvm::StringRef Path,
                     llvm::StringRef ShownAs, llvm::ArrayRef<std::string> Macros,
-                    llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
-                        clang::CompilerInstance &)>
-                        Consumer,
-                    std::vector<std::string> &Read);
+                    ConsumerFactory Consumer, std::vector<std::string> &Read);
 
 /// Makes \p CI compile an empty translation unit. \p CI must not have read a
 /// token yet.

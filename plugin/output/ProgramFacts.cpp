@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "output/ProgramFacts.h"
-#include "output/ApproximateChecks.h"
 #include "shared/ModelLimits.h"
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Reached.h"
+#include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
@@ -46,10 +46,8 @@ StringRef modelMarkerAt(const ASTContext &Context, SourceLocation Loc) {
 /// Returns the name of the function that a call of \p F enters, which differs
 /// from the declared name if \p F is an alias or a weak reference.
 StringRef targetNameOf(const FunctionDecl &F) {
-  for (const FunctionDecl *Redeclaration : F.redecls())
-    if (const auto *Alias = Redeclaration->getAttr<AliasAttr>())
-      return Alias->getAliasee();
-  return identifierOf(F);
+  const auto *Alias = findAttribute<AliasAttr>(F);
+  return Alias ? Alias->getAliasee() : identifierOf(F);
 }
 
 /// Whether the library or the C runtime may call the external definition \p F

@@ -42,6 +42,10 @@ reported::ProgramFacts combineFacts(const reported::ProgramFacts &Input,
 /// so \p Context must have been parsed from source that has them.
 reported::LinkedCode collectLinkedCode(clang::ASTContext &Context);
 
+/// Describes a construct in the function or variable \p D that the memory checks
+/// treat too strictly, or returns an empty string (ApproximateChecks.cpp).
+llvm::StringRef findImpreciselyChecked(const clang::Decl &D);
+
 /// Returns the top-level declarations that an execution may use, in source order.
 std::vector<clang::Decl *> findReachableDecls(clang::ASTContext &Context);
 

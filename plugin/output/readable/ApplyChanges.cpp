@@ -1,8 +1,14 @@
 //===- ApplyChanges.cpp - Printing source files with their changes --------===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// Clang's Rewriter is not used, because the layout of a change depends on the
+// text that has been printed before it. libFormat is not used, because a change
+// is rarely a balanced piece of code and its neighbors must stay as they are.
+//
+//===----------------------------------------------------------------------===//
 
-#include "output/readable/ApplyChanges.h"
 #include "output/Boilerplate.h"
+#include "output/readable/Changes.h"
 #include "output/readable/Wrap.h"
 #include "shared/code/Code.h"
 #include "support/Compat.h"

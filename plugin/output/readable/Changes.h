@@ -15,6 +15,7 @@
 #include "output/readable/PrintedUnit.h"
 #include "output/readable/SourceRecord.h"
 #include "support/source/TokenBuffer.h"
+#include "clang/Frontend/CompilerInstance.h"
 #include <list>
 #include <map>
 
@@ -65,6 +66,18 @@ struct SourceChanges {
 SourceChanges findChanges(const TokenBuffer &Input, const SourceRecord &Record,
                           std::vector<size_t> Offsets, PrintedUnit &Output,
                           bool IsResidual);
+
+/// Adds the changes of directives for an output file in \p Directory. Also
+/// turns the flags `-D`, `-U` and `-include` into directives, so that the
+/// output selects the instrumented code without them (Includes.cpp).
+void changeDirectives(const clang::CompilerInstance &CI,
+                      const SourceRecord &Record, llvm::StringRef Directory,
+                      SourceChanges &Changes);
+
+/// Returns the main file of \p PP with \p Changes applied (ApplyChanges.cpp).
+/// Inserted statements without a comment of their own get \p Comment.
+std::string applyChanges(clang::Preprocessor &PP, const SourceChanges &Changes,
+                         const PrintedUnit &Output, llvm::StringRef Comment);
 
 /// Returns the length of the white space and comments that end the first line
 /// of \p Text, with the newline. Returns 0 if that line has anything else.

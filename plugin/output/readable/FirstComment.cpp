@@ -187,14 +187,16 @@ std::vector<std::string> explainAnswers(const Options &Opts,
   return Lines;
 }
 
-} // namespace
-
+/// Returns \p Text in a form that neither ends a comment nor starts one. The
+/// shell reads the same words if \p Text is quoted for it.
 std::string escapeForComment(std::string Text) {
   for (const char *Delimiter : {"*/", "/*", "?/"})
     for (size_t At; (At = Text.find(Delimiter)) != Text.npos;)
       Text.insert(At + 1, "''");
   return Text;
 }
+
+} // namespace
 
 std::string writeFirstComment(const CompilerInstance &CI, const Options &Opts,
                               StringRef Input, const EntryPoint &Start,

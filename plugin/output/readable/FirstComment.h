@@ -32,10 +32,6 @@ std::string writeFirstComment(const clang::CompilerInstance &CI,
                               const Options &Opts, llvm::StringRef Input,
                               const EntryPoint &Start, bool IsCompetitionTask);
 
-/// Returns \p Text in a form that neither ends a comment nor starts one. The
-/// shell reads the same words if \p Text is quoted for it.
-std::string escapeForComment(std::string Text);
-
 } // namespace transver
 
 #endif

@@ -1,7 +1,13 @@
 //===- Includes.cpp - The directives of the readable output ---------------===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// The output is one file, often in another directory than the input. A header
+// with changes is therefore copied into it, together with the headers that lead
+// to it, and other includes get a path that works from the new place.
+//
+//===----------------------------------------------------------------------===//
 
-#include "output/readable/Includes.h"
+#include "output/readable/Changes.h"
 #include "support/Compat.h"
 #include "clang/Lex/PreprocessorOptions.h"
 #include "llvm/Support/FileSystem.h"

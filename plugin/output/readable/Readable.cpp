@@ -3,8 +3,7 @@
 
 #include "output/readable/Readable.h"
 #include "output/Object.h"
-#include "output/readable/ApplyChanges.h"
-#include "output/readable/Includes.h"
+#include "output/readable/Changes.h"
 #include "support/Compat.h"
 #include "support/LargePages.h"
 #include "llvm/Support/Path.h"
