@@ -124,6 +124,13 @@ inline std::string extentCondition(const llvm::Twine &Count,
 std::vector<Precondition>
 instantiateTemplates(const Arguments &Made, const clang::ASTContext &Context);
 
+/// Returns the safety conditions of the operations in \p F, in which the
+/// parameters are named \p Prefix followed by their one-based position. They
+/// are only candidates, because a parameter may be modified before the
+/// operation (OperandConditions.cpp).
+std::vector<Precondition> collectOperandConditions(const clang::FunctionDecl &F,
+                                                   llvm::StringRef Prefix);
+
 } // namespace transver
 
 #endif

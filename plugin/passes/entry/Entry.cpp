@@ -5,7 +5,6 @@
 #include "automaton/DiagnosticSink.h"
 #include "passes/entry/Conditions.h"
 #include "passes/entry/InputUsage.h"
-#include "passes/entry/OperandConditions.h"
 #include "support/Compat.h"
 #include "support/Inputs.h"
 #include "support/ModelSource.h"
@@ -498,28 +497,25 @@ private:
     const QualType Result = Type.getReturnType();
     const bool IsVoid = Result->isVoidType();
     StringRef Input = IsVoid ? StringRef() : inputName(Result);
-    if (!isa<FunctionProtoType>(Type))
-      return Out.markIncomplete("the harness only covers the case that '" +
-                                S.Text + "' is null");
-    const auto &Prototype = cast<FunctionProtoType>(Type);
+    const auto *Prototype = dyn_cast<FunctionProtoType>(&Type);
     // A callback that takes a size_t and returns `void *` is treated as an
     // allocator.
     Code Size;
-    if (Result->isVoidPointerType())
-      for (unsigned I = 0; I < Prototype.getNumParams(); ++I)
-        if (Context.hasSameUnqualifiedType(Prototype.getParamType(I),
+    if (Prototype && Result->isVoidPointerType())
+      for (unsigned I = 0; I < Prototype->getNumParams(); ++I)
+        if (Context.hasSameUnqualifiedType(Prototype->getParamType(I),
                                            Context.getSizeType()))
           Size = c::quote("p$0", I);
-    if (!IsVoid && Input.empty() && Size.empty())
+    if (!Prototype || (!IsVoid && Input.empty() && Size.empty()))
       return Out.markIncomplete("the harness only covers the case that '" +
                                 S.Text + "' is null");
     Codes Parameters;
-    for (unsigned I = 0; I < Prototype.getNumParams(); ++I)
-      Parameters.push_back(
-          declare(Prototype.getParamType(I), "p" + std::to_string(I), Context));
-    Parameters.push_back(Prototype.isVariadic() ? "..."
-                         : Parameters.empty()   ? "void"
-                                                : "");
+    for (unsigned I = 0; I < Prototype->getNumParams(); ++I)
+      Parameters.push_back(declare(Prototype->getParamType(I),
+                                   "p" + std::to_string(I), Context));
+    Parameters.push_back(Prototype->isVariadic() ? "..."
+                         : Parameters.empty()    ? "void"
+                                                 : "");
     const Code Value =
         IsVoid
             ? Code()
@@ -536,18 +532,6 @@ private:
 
   //===- Conditions that callers can keep ----------------------------------===//
 
-  void emitPrecondition(const Precondition &C) {
-    if (llvm::is_contained(E.Preconditions, C.Text)) {
-      Out.line(Out.assumption(C.Holds));
-    } else if (E.LogsPreconditions) {
-      Out.Before.add("extern void __transver_need(int, const char *, int, int) "
-                     "__attribute__((weak));");
-      Out.line(c::quote("if (__transver_need) __transver_need($0, $1, $2, $3)",
-                        C.Cost, c::literal(C.Text), C.ExpressionLength,
-                        C.Holds));
-    }
-  }
-
   void emitPreconditions(const FunctionDecl &F) {
     if (Inputs.MayAlias)
       Out.variable("_Bool __entry_shares = 0");
@@ -556,17 +540,24 @@ private:
       if (llvm::none_of(
               All, [&](const Precondition &O) { return O.Text == C.Text; }))
         All.push_back(std::move(C));
-    if (!E.HasPreconditionSwitches) {
-      for (const Precondition &C : All)
-        emitPrecondition(C);
-      return;
-    }
     for (size_t I = 0; I < All.size(); ++I) {
-      const std::string Name = PreconditionSwitch + std::to_string(I);
-      Out.Before.add(
-          c::statements("enum { $0 = $1 };", Name,
-                        int(llvm::is_contained(E.Preconditions, All[I].Text))));
-      Out.line(Out.assumption(c::quote("!$0 || $1", Name, All[I].Holds)));
+      const Precondition &C = All[I];
+      const bool IsAssumed = llvm::is_contained(E.Preconditions, C.Text);
+      if (E.HasPreconditionSwitches) {
+        const std::string Name = PreconditionSwitch + std::to_string(I);
+        Out.Before.add(
+            c::statements("enum { $0 = $1 };", Name, int(IsAssumed)));
+        Out.line(Out.assumption(c::quote("!$0 || $1", Name, C.Holds)));
+      } else if (IsAssumed) {
+        Out.line(Out.assumption(C.Holds));
+      } else if (E.LogsPreconditions) {
+        Out.Before.add(
+            "extern void __transver_need(int, const char *, int, int) "
+            "__attribute__((weak));");
+        Out.line(
+            c::quote("if (__transver_need) __transver_need($0, $1, $2, $3)",
+                     C.Cost, c::literal(C.Text), C.ExpressionLength, C.Holds));
+      }
     }
   }
 

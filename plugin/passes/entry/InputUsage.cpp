@@ -45,23 +45,28 @@ public:
   bool HasMain = false;
 };
 
-class Walker : public Visitor {
+} // namespace
+
+class InputUsage::Walker : public Visitor {
 public:
+  Walker(InputUsage &Found, const ASTContext &Context)
+      : Found(Found), Context(Context) {}
+
   bool VisitMemberExpr(MemberExpr *E) override {
     if (const auto *Member = dyn_cast<FieldDecl>(E->getMemberDecl()))
-      Members.insert(Member->getCanonicalDecl());
+      Found.Members.insert(Member->getCanonicalDecl());
     return true;
   }
   bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
     noteExtent(*E->getIdx(), 1);
     Expr::EvalResult Index;
-    if (E->getIdx()->EvaluateAsInt(Index, *Context) &&
+    if (E->getIdx()->EvaluateAsInt(Index, Context) &&
         Index.Val.getInt().isSigned() && Index.Val.getInt().isNegative())
       noteBackwardIndex(E->getBase()->getType());
     const Expr *Base = E->getBase()->IgnoreParenImpCasts();
     if (const auto *Array =
             dyn_cast<ConstantArrayType>(Base->getType().getCanonicalType()))
-      Lengths.insert(Array->getSize().getLimitedValue());
+      Found.Lengths.insert(Array->getSize().getLimitedValue());
     else
       count(E->getBase()->getType());
     return true;
@@ -85,18 +90,18 @@ public:
   bool VisitCallExpr(CallExpr *E) override {
     const FunctionDecl *F = E->getDirectCallee();
     if (!F)
-      MayAllocate |= E->getType()->isPointerType();
+      Found.MayAllocate |= E->getType()->isPointerType();
     for (const Expr *Argument : E->arguments())
       noteExtent(*Argument, 0);
     if (!F || F->hasBody())
       return true;
     const External Does = externalOf(*F);
-    MayAllocate |= Does == External::Allocates || Does == External::Resizes ||
-                   (Does != External::Frees && !has(*F, Trait::NoCapture) &&
-                    !has(*F, Trait::IsDeterministic) &&
-                    (!F->getBuiltinID() || E->getType()->isPointerType()));
-    const bool Frees = Does == External::Frees || Does == External::Resizes;
-    MayFree |= Frees;
+    Found.MayAllocate |=
+        Does == External::Allocates || Does == External::Resizes ||
+        (Does != External::Frees && !has(*F, Trait::NoCapture) &&
+         !has(*F, Trait::IsDeterministic) &&
+         (!F->getBuiltinID() || E->getType()->isPointerType()));
+    Found.MayFree |= Does == External::Frees || Does == External::Resizes;
     for (const Expr *Argument : E->arguments())
       if (Does == External::Frees)
         Released.insert(Argument);
@@ -112,7 +117,7 @@ public:
               dyn_cast<DeclRefExpr>(E->getSubExpr()->IgnoreParenImpCasts()))
         if (const auto *P = dyn_cast<ParmVarDecl>(Name->getDecl())) {
           const QualType T = To->getPointeeType().getUnqualifiedType();
-          const auto Known = CastPointee.try_emplace(P, T).first;
+          const auto Known = Found.CastPointee.try_emplace(P, T).first;
           if (!Known->second.isNull() && plain(Known->second) != plain(T))
             Known->second = QualType();
         }
@@ -127,39 +132,31 @@ public:
     return true;
   }
 
-  llvm::DenseSet<const FieldDecl *> Members;
-  llvm::DenseSet<const Type *> Indexed, IndexedBackward;
-  llvm::DenseMap<const VarDecl *, QualType> CastPointee;
-  std::set<uint64_t> Lengths, Extents = {1};
-  bool MayFree = false, MayAllocate = false;
-
-  explicit Walker(const ASTContext &Context) : Context(&Context) {}
-
 private:
   void noteExtent(const Expr &E, unsigned More) {
     constexpr unsigned MaxExtent = 64, MaxCount = 8;
     if (const auto *N = dyn_cast<IntegerLiteral>(E.IgnoreParenImpCasts());
         N && N->getValue().ult(MaxExtent) && N->getValue().ugt(1 - More) &&
-        Extents.size() < MaxCount)
-      Extents.insert(N->getValue().getZExtValue() + More);
+        Found.Extents.size() < MaxCount)
+      Found.Extents.insert(N->getValue().getZExtValue() + More);
   }
   void noteBackwardIndex(QualType Pointer) {
     if (const auto *P = Pointer->getAs<PointerType>())
-      IndexedBackward.insert(plain(P->getPointeeType()));
+      Found.IndexedBackward.insert(plain(P->getPointeeType()));
   }
-  const ASTContext *Context;
   void count(QualType Pointer) {
     if (const auto *P = Pointer->getAs<PointerType>())
-      Indexed.insert(plain(P->getPointeeType()));
+      Found.Indexed.insert(plain(P->getPointeeType()));
   }
+
+  InputUsage &Found;
+  const ASTContext &Context;
   llvm::DenseSet<const Expr *> Released;
 };
 
-} // namespace
-
 InputUsage::InputUsage(ArrayRef<const FunctionDecl *> Functions) {
   const FunctionDecl &F = *Functions.front();
-  Walker Walk(F.getASTContext());
+  Walker Walk(*this, F.getASTContext());
   const Decls Reached = reachedFrom(Functions);
   for (const Decl *D : Reached)
     Walk.TraverseDecl(const_cast<Decl *>(D));
@@ -183,14 +180,6 @@ InputUsage::InputUsage(ArrayRef<const FunctionDecl *> Functions) {
     else
       MutableGlobals.insert(V);
   }
-  Members = std::move(Walk.Members);
-  CastPointee = std::move(Walk.CastPointee);
-  Indexed = std::move(Walk.Indexed);
-  IndexedBackward = std::move(Walk.IndexedBackward);
-  Lengths = std::move(Walk.Lengths);
-  Extents = std::move(Walk.Extents);
-  MayFree = Walk.MayFree;
-  MayAllocate = Walk.MayAllocate;
 }
 
 bool InputUsage::isIndexed(QualType T) const {

@@ -58,13 +58,14 @@ struct InputUsage {
   std::set<uint64_t> Lengths;
   /// How many elements the code may expect behind a pointer: the constants that it
   /// passes to functions, and its constant indices plus one.
-  std::set<uint64_t> Extents;
+  std::set<uint64_t> Extents = {1};
   /// For code that the caller adds: the names of members that it uses, and whether it
   /// indexes pointers to numbers.
   llvm::StringSet<> OtherMembers;
   bool IndexesNumbers = false;
 
 private:
+  class Walker;
   llvm::DenseMap<const clang::VarDecl *, clang::QualType> CastPointee;
   llvm::DenseSet<const clang::FieldDecl *> Members;
   /// The canonical pointee types for which isIndexed() and isIndexedBackward()

@@ -1,7 +1,14 @@
 //===- OperandConditions.cpp - Candidate preconditions from operations ----===//
 // SPDX-License-Identifier: Apache-2.0
+//
+// `names[2 - code]` is in bounds only if `2 - code < 10`, and `1 << n` is
+// defined only if `n < 32`. If the operands depend only on parameters, such a
+// safety condition is a candidate precondition, and a more informative one than
+// a guessed bound.
+//
+//===----------------------------------------------------------------------===//
 
-#include "passes/entry/OperandConditions.h"
+#include "passes/entry/Conditions.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/ExprCXX.h"
 #include "clang/AST/PrettyPrinter.h"

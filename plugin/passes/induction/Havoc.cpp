@@ -83,14 +83,14 @@ Code ExprEditor::nondetLike(const Expr *Like) {
 // HavocRewriter: traversing function bodies.
 //===----------------------------------------------------------------------===//
 
-/// Returns true if \p S contains a call. Calls must be preserved even if they
+/// Returns true if \p E must be evaluated. Calls must be preserved even if they
 /// have no side effects, because a `pure` function may still not terminate.
-static bool hasCall(const Stmt *S) {
-  return S && (isa<CallExpr>(S) || llvm::any_of(S->children(), hasCall));
+static bool hasEffects(const Expr *E, const ASTContext &Context) {
+  return E->HasSideEffects(Context) || containsNode<CallExpr>(E);
 }
 
 Code HavocRewriter::effect(const Expr *E) {
-  if (!E->HasSideEffects(Context) && !hasCall(E) && !Emitter.ForRecurrentSet)
+  if (!hasEffects(E, Context) && !Emitter.ForRecurrentSet)
     return {};
   value(E);
   return c::quote("(void)($0)", Text.of(E));
@@ -105,7 +105,7 @@ Code HavocRewriter::effectsOf(const Expr *E) {
     return effect(U->getSubExpr());
   const auto *S = dyn_cast<ArraySubscriptExpr>(E);
   if (!S) {
-    if (E->HasSideEffects(Context) || hasCall(E))
+    if (hasEffects(E, Context))
       Text.problem("an lvalue whose evaluation has side effects",
                    E->getExprLoc());
     return {};
@@ -224,8 +224,7 @@ void HavocRewriter::assignment(const BinaryOperator *B) {
                                 Text.nondetLike(Left)})));
     // The store is dropped, but the value of the assignment must still be
     // converted to the type of the left operand.
-    if (!Effects.empty() && takesRightFirst(*B) &&
-        (Right->HasSideEffects(Context) || hasCall(Right)))
+    if (!Effects.empty() && takesRightFirst(*B) && hasEffects(Right, Context))
       return Text.replace(
           B, c::quote(
                  "({ __typeof__($0) __transver_r = ($1); $2; __transver_r; })",
@@ -313,14 +312,12 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
     return End(c::list(
         {Emitter.ForRecurrentSet ? Code() : Emitter.check(0, "e"), Stop}));
   if (Emitter.ForSafety && Name == ValidMemory) {
-    for (const Expr *Argument : Call->arguments())
-      value(Argument);
+    arguments(Call);
     return Text.replace(Call->getCallee(),
                         getProfileInfo(Profile::CBMC).Syntax.Valid);
   }
   if (Emitter.KeepsMemory && Name == AnyMemory) {
-    for (const Expr *Argument : Call->arguments())
-      value(Argument);
+    arguments(Call);
     return Text.replace(Call->getCallee(), "__transver_any_memory");
   }
   if (has(F, Trait::StartsAsyncCode) || has(F, Trait::ReturnsTwice) ||
@@ -361,15 +358,11 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
   }
   if (Emitter.TestsValidity && Effect == External::Resizes)
     return Text.problem("a reallocation", Call->getExprLoc());
-  if (Emitter.TestsValidity && Effect == External::Frees) {
-    for (const Expr *Argument : Call->arguments())
-      value(Argument);
-    return;
-  }
+  if (Emitter.TestsValidity && Effect == External::Frees)
+    return arguments(Call);
   if (Plain == "abs" || Plain == "labs" || Plain == "llabs" ||
       (Effect == External::Allocates && LoopModSet::keepsCall(F))) {
-    for (const Expr *Argument : Call->arguments())
-      value(Argument);
+    arguments(Call);
     if (const Expr *Count = Emitter.ForSearch && !Emitter.TestsValidity &&
                                     Effect == External::Allocates
                                 ? countOf(*Call)
@@ -411,22 +404,20 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
 /// Returns true if the program converts a function pointer, even if only for a
 /// library model to call it.
 static bool castsFunction(const UnitCFAs &Unit) {
-  bool Casts = false;
-  for (const UnitCFAs::Function &F : Unit.Functions)
-    forEachIn(isModelCode(*F.Decl) ? nullptr : F.Decl->getBody(),
-              [&](const Stmt *S) {
-                const auto *Cast = dyn_cast<CastExpr>(S);
-                Casts |= Cast && Cast->getCastKind() == CK_BitCast &&
-                         Cast->getSubExpr()->getType()->isFunctionPointerType();
-              });
-  return Casts;
+  const auto Casts = [](const Stmt *S) {
+    const auto *Cast = dyn_cast<CastExpr>(S);
+    return Cast && Cast->getCastKind() == CK_BitCast &&
+           Cast->getSubExpr()->getType()->isFunctionPointerType();
+  };
+  return llvm::any_of(Unit.Functions, [&](const UnitCFAs::Function &F) {
+    return !isModelCode(*F.Decl) && anyIn(F.Decl->getBody(), Casts);
+  });
 }
 
 void HavocRewriter::rewriteIndirectCall(const CallExpr *Call) {
   bool Outside = false;
   const Code First = effect(Call->getCallee());
-  for (const Expr *Argument : Call->arguments())
-    value(Argument);
+  arguments(Call);
   auto Targets = Unit.calls().targets(Call, Outside);
   const bool IsVoid = Call->getType()->isVoidType();
   if (!Unit.calls().takenExternals().empty())
@@ -483,8 +474,7 @@ void HavocRewriter::call(const CallExpr *Call) {
     return rewriteExternalCall(Call, *F);
   if (F->getIdentifier() && F->getName() == InputTaken && Text.takesInput(*F))
     return Text.replace(Call, c::quote("(void)$0--", InputsLeft));
-  for (const Expr *Argument : Call->arguments())
-    value(Argument);
+  arguments(Call);
 }
 
 void HavocRewriter::value(const Expr *E) {
@@ -493,6 +483,11 @@ void HavocRewriter::value(const Expr *E) {
   operation(E);
   if (Emitter.ForRecurrentSet)
     Ends.assertHarmless(E);
+}
+
+void HavocRewriter::arguments(const CallExpr *Call) {
+  for (const Expr *Argument : Call->arguments())
+    value(Argument);
 }
 
 void HavocRewriter::operation(const Expr *E) {
@@ -567,11 +562,8 @@ void HavocRewriter::operation(const Expr *E) {
   }
   if (E->isLValue())
     return place(E);
-  forEachChild(E, [&](const Stmt *Child) {
-    if (Child)
-      rewrite(Child);
-    return true;
-  });
+  for (const Stmt *Child : E->children())
+    rewrite(Child);
 }
 
 void HavocRewriter::rewrite(const Stmt *S) {
@@ -600,10 +592,8 @@ void HavocRewriter::rewrite(const Stmt *S) {
     }
     return;
   }
-  forEachChild(S, [&](const Stmt *Child) {
+  for (const Stmt *Child : S->children())
     rewrite(Child);
-    return true;
-  });
 }
 
 } // namespace transver

@@ -178,6 +178,7 @@ public:
 private:
   void rewrite(const clang::Stmt *S);
   void value(const clang::Expr *E);
+  void arguments(const clang::CallExpr *Call);
   void operation(const clang::Expr *E);
   /// Returns code that applies the overflow builtin \p Builtin to \p Left and
   /// \p Right in the signed type \p T. The code handles an overflow according

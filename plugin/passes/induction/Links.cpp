@@ -17,6 +17,12 @@ const RecordDecl *recordOf(QualType T) {
   return R ? R->getDecl()->getDefinition() : nullptr;
 }
 
+/// Returns the member that \p E accesses, or null.
+const FieldDecl *fieldOf(const Expr *E) {
+  const auto *M = dyn_cast<MemberExpr>(E->IgnoreParens());
+  return M ? dyn_cast<FieldDecl>(M->getMemberDecl()) : nullptr;
+}
+
 bool calls(const Expr *E, External Effect) {
   const auto *Call = dyn_cast<CallExpr>(E->IgnoreParens());
   const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
@@ -68,18 +74,15 @@ void Finder::exclude(QualType T) {
 void Finder::walk(const Stmt *S) {
   if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
     return;
-  if (const auto *M = dyn_cast<MemberExpr>(S))
-    if (const auto *F = dyn_cast<FieldDecl>(M->getMemberDecl()))
-      if (F->getType()->isPointerType() &&
-          recordOf(F->getType()->getPointeeType()) &&
-          !F->getParent()->isUnion())
-        Written.insert(F);
-  if (const auto *M = dyn_cast<MemberExpr>(S))
-    if (const auto *Of =
-            dyn_cast<RecordDecl>(M->getMemberDecl()->getDeclContext());
-        Of && Of->isUnion())
-      for (const FieldDecl *F : Of->fields())
-        excludePunned(F->getType());
+  if (const FieldDecl *F =
+          isa<MemberExpr>(S) ? fieldOf(cast<Expr>(S)) : nullptr) {
+    if (F->getParent()->isUnion())
+      for (const FieldDecl *Each : F->getParent()->fields())
+        excludePunned(Each->getType());
+    else if (F->getType()->isPointerType() &&
+             recordOf(F->getType()->getPointeeType()))
+      Written.insert(F);
+  }
   // The program must not see the order of addresses, nor get a pointer without
   // a visible conversion.
   if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isRelationalOp())
@@ -93,22 +96,13 @@ void Finder::walk(const Stmt *S) {
                  cast<Expr>(S)->getType()->isPointerType() && !IsInModel;
   if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isAssignmentOp())
     exclude(B->getType());
-  if (const auto *Step = dyn_cast<UnaryOperator>(S);
-      (Step && Step->isIncrementDecrementOp()) ||
-      isa<CompoundAssignOperator>(S)) {
-    const Expr *At =
-        Step ? Step->getSubExpr() : cast<CompoundAssignOperator>(S)->getLHS();
-    if (const auto *M = dyn_cast<MemberExpr>(At->IgnoreParens()))
-      if (const auto *F = dyn_cast<FieldDecl>(M->getMemberDecl()))
-        Excluded.insert(F);
-  }
+  if (isa<UnaryOperator, CompoundAssignOperator>(S) && targetOf(S))
+    Excluded.insert(fieldOf(targetOf(S)));
   if (const auto *L = dyn_cast<InitListExpr>(S))
     exclude(L->getType());
   if (const auto *U = dyn_cast<UnaryOperator>(S);
       U && U->getOpcode() == UO_AddrOf)
-    if (const auto *M = dyn_cast<MemberExpr>(U->getSubExpr()->IgnoreParens()))
-      if (const auto *F = dyn_cast<FieldDecl>(M->getMemberDecl()))
-        Excluded.insert(F);
+    Excluded.insert(fieldOf(U->getSubExpr()));
   if (const auto *D = dyn_cast<DeclStmt>(S))
     for (const Decl *Each : D->decls())
       if (const auto *V = dyn_cast<VarDecl>(Each); V && V->getInit())
@@ -158,10 +152,8 @@ void Finder::walk(const Stmt *S) {
         }
     }
   }
-  forEachChild(S, [&](const Stmt *Child) {
+  for (const Stmt *Child : S->children())
     walk(Child);
-    return true;
-  });
 }
 
 } // namespace
@@ -189,10 +181,8 @@ Links::Links(UnitCFAs &Unit, const LoopModSet &Known) {
 }
 
 int Links::memberOf(const Expr *E) const {
-  const auto *M = dyn_cast<MemberExpr>(E->IgnoreParens());
-  const auto *F = M ? dyn_cast<FieldDecl>(M->getMemberDecl()) : nullptr;
-  auto Found = llvm::find(Members, F);
-  return !F || Found == Members.end() ? -1 : int(Found - Members.begin());
+  auto Found = llvm::find(Members, fieldOf(E));
+  return Found == Members.end() ? -1 : int(Found - Members.begin());
 }
 
 } // namespace transver

@@ -136,17 +136,12 @@ struct HiddenEffects : Visitor {
   /// Returns true if \p S has no side effects and, if \p Reads is set, reads
   /// only tracked variables.
   bool isPlain(const Stmt *S, bool Reads) {
-    if (!S)
-      return true;
-    const auto *B = dyn_cast<BinaryOperator>(S);
-    const auto *U = dyn_cast<UnaryOperator>(S);
-    const auto *E = dyn_cast<Expr>(S);
-    if (!E || isa<CallExpr>(S) || (B && B->isAssignmentOp()) ||
-        (U && U->isIncrementDecrementOp()) ||
-        (Reads && E->isLValue() && (!variableOf(E) || Known.isUntracked(E))))
-      return false;
-    return forEachChild(
-        S, [&](const Stmt *Child) { return isPlain(Child, Reads); });
+    return !anyIn(S, [&](const Stmt *Each) {
+      const auto *E = dyn_cast<Expr>(Each);
+      return !E || isa<CallExpr>(E) || targetOf(E) ||
+             (Reads && E->isLValue() &&
+              (!variableOf(E) || Known.isUntracked(E)));
+    });
   }
 };
 
@@ -213,10 +208,7 @@ void Writer::refuse(const std::string &Reason, SourceLocation At) {
 
 void Writer::writeLoop(unsigned I) {
   const Stmt *S = RegionOf[I]->Head;
-  const auto *For = dyn_cast<ForStmt>(S);
-  const Expr *Condition = For                 ? For->getCond()
-                          : isa<WhileStmt>(S) ? cast<WhileStmt>(S)->getCond()
-                                              : cast<DoStmt>(S)->getCond();
+  const Expr *Condition = controllingExpression(S);
   const TokenRange Whole = RangeOf.ofStatement(S);
   if (Whole.empty())
     return refuse("it has no source tokens", S->getBeginLoc());
@@ -227,7 +219,7 @@ void Writer::writeLoop(unsigned I) {
                                  c::tokens(Test), Begin, hole(I, Hole::Leave)));
   } else {
     // Insert after the first `;` of the loop header.
-    TokenIndex At = Tokens.indexOf(For->getLParenLoc()) + 1;
+    TokenIndex At = Tokens.indexOf(cast<ForStmt>(S)->getLParenLoc()) + 1;
     for (unsigned Depth = 0; At < Whole.End; ++At) {
       if (Tokens[At].isOneOf(tok::l_paren, tok::l_brace, tok::l_square))
         ++Depth;
@@ -269,10 +261,8 @@ void Writer::writeReturns(const Stmt *S, QualType Type, const Code &Before,
                           const Code &After) {
   if (!S)
     return;
-  forEachChild(S, [&](const Stmt *Child) {
+  for (const Stmt *Child : S->children())
     writeReturns(Child, Type, Before, After);
-    return true;
-  });
   const auto *R = dyn_cast<ReturnStmt>(S);
   if (!R)
     return;
@@ -437,10 +427,7 @@ void Writer::configureEmitter(LoopModSet &Known) {
   Emitter.ForRecurrentSet =
       Opts.LoopAbstraction == LoopAbstractionKind::RecurrentSet;
   K.QueriesValidity = Emitter.TestsValidity =
-      Emitter.ForSafety &&
-      !Context.getTranslationUnitDecl()
-           ->lookup(DeclarationName(&Context.Idents.get(ValidMemory)))
-           .empty();
+      Emitter.ForSafety && !lookupGlobal(ValidMemory, Context).empty();
   Emitter.KeepsMemory = Emitter.TestsValidity && Known.preservesMemory();
   Emitter.HasIndex =
       Emitter.ForSafety && Opts.LoopAbstraction == LoopAbstractionKind::Exact;

@@ -158,13 +158,9 @@ void addConverging(const Expr *Guard, ArrayRef<const Stmt *> Code,
 PointerBounds::PointerBounds(const Region &R, const UnitCFAs &Unit,
                              LoopModSet &Known) {
   const Stmt *Function = Unit.Functions[R.Function].Decl->getBody();
-  const Expr *Guard = nullptr, *Step = nullptr;
-  if (const auto *For = dyn_cast_or_null<ForStmt>(R.Head))
-    Guard = For->getCond(), Step = For->getInc();
-  else if (const auto *While = dyn_cast_or_null<WhileStmt>(R.Head))
-    Guard = While->getCond();
-  else if (const auto *Do = dyn_cast_or_null<DoStmt>(R.Head))
-    Guard = Do->getCond();
+  const auto *For = dyn_cast_or_null<ForStmt>(R.Head);
+  const Expr *Guard = R.Head ? controllingExpression(R.Head) : nullptr,
+             *Step = For ? For->getInc() : nullptr;
   const Stmt *Body =
       R.isRecursion() || R.isLabel() ? Function : loopBody(R.Head);
   CertainAccesses Accesses;

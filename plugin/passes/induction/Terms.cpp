@@ -48,7 +48,7 @@ void Terms::read(const Stmt *S, const VarDecl *For, bool IsUsers) {
     if (std::string Digits = llvm::toString(Value.Val.getInt(), 10);
         !llvm::is_contained(Constants, Digits))
       Constants.push_back(std::move(Digits));
-  forEachChild(S, [&](const Stmt *Child) {
+  for (const Stmt *Child : S->children()) {
     const VarDecl *Fed = isa<CallExpr>(S) ? nullptr : For;
     if (const Expr *Target =
             Child && !isa<Expr>(S) && Child != controllingExpression(S)
@@ -58,8 +58,7 @@ void Terms::read(const Stmt *S, const VarDecl *For, bool IsUsers) {
       Fed = Cell && !isa<ParmVarDecl>(Cell) ? Cell : variableOf(Target);
     }
     read(Child, Fed ? Fed->getCanonicalDecl() : nullptr, IsUsers);
-    return true;
-  });
+  }
 }
 
 Terms::Terms(UnitCFAs &Unit, LoopModSet &Known, const SketchEmitter &Emitter,
@@ -420,10 +419,8 @@ void Terms::Finder::addCompared(const Stmt *S, bool IsOwn) {
     if (const int Left = Speller.AsIndex ? addSide(Element) : -1; Left >= 0)
       addComparison(Left, BO_EQ, addSide(B->getRHS()), IsOwn);
   }
-  forEachChild(S, [&](const Stmt *Child) {
+  for (const Stmt *Child : S->children())
     addCompared(Child, IsOwn);
-    return true;
-  });
 }
 
 void Terms::Finder::addRead(const Stmt *S) {
@@ -437,10 +434,8 @@ void Terms::Finder::addRead(const Stmt *S) {
     if (V && All.Relevant.count(V->getCanonicalDecl()))
       addSide(Load);
   }
-  forEachChild(S, [&](const Stmt *Child) {
+  for (const Stmt *Child : S->children())
     addRead(Child);
-    return true;
-  });
 }
 
 void Terms::addAtHead(const Region &R, CutPoint &P) const {

@@ -65,7 +65,7 @@ void findLiterals(const Stmt *S, InnerLiteral Here, const Stmt *Outermost,
       List && List->getSyntacticForm())
     S = List->getSyntacticForm();
   const auto *For = dyn_cast<ForStmt>(S);
-  for (const Stmt *Child : S->children()) {
+  forEachChild(S, [&](const Stmt *Child) {
     const auto *Part = dyn_cast_or_null<Expr>(Child);
     if (isa<CompoundStmt>(S))
       Here = {nullptr, S == Outermost ? nullptr : Child, false};
@@ -79,7 +79,8 @@ void findLiterals(const Stmt *S, InnerLiteral Here, const Stmt *Outermost,
               : Child,
           true};
     findLiterals(Child, Here, Outermost, Into);
-  }
+    return true;
+  });
 }
 
 /// Returns all compound literals whose lifetime ends before their function
