@@ -48,45 +48,16 @@ private:
   std::map<Residual::State, std::unique_ptr<Transition>> Transitions;
 };
 
-/// For each CFA edge of the function with index \p I, maps each value that the
-/// state variable may have before the edge to its value after the edge.
-std::map<EdgeId, std::map<unsigned, unsigned>>
-movesOf(Reduction &R, const StateValues &Values, unsigned I) {
-  std::map<EdgeId, std::map<unsigned, unsigned>> Moves;
-  const CFA &C = R.Unit.get(I);
-  for (const auto &[Entry, In] : R.Product.instances(I))
-    for (const auto &[L, States] : In.At)
-      for (EdgeId Id : C.Locations[L].Out) {
-        const Edge &E = C.Edges[Id];
-        if (R.Steps.getSteps(C)[Id].Steps.empty() ||
-            isNeverTaken(E, R.Unit.Context))
-          continue;
-        for (Residual::State S : States) {
-          Residual::State To = R.Product.after(S, I, Id);
-          unsigned Value = Residual::Cut;
-          if (To != Residual::Cut)
-            Value =
-                E.Op.K == Operation::Kind::Call
-                    ? Values.during(I, Id, To)
-                    : Values.at(I, E.To, R.Product.afterEdge(I, Entry, Id, To));
-          // Automaton states that share a value of the state variable are
-          // interchangeable, so keep only the first entry for each value.
-          Moves[Id].try_emplace(Values.at(I, L, S), Value);
-        }
-      }
-  return Moves;
-}
-
 } // namespace
 
 bool writeGhost(Reduction &R) {
-  const StateValues Values(R);
+  const StateValues Values = assignStateValues(R);
   StateMachine Machine;
   std::vector<std::vector<Site>> Sites(R.Unit.Functions.size());
   bool NeedsState = false;
   for (unsigned I = 0; I < R.Unit.Functions.size(); ++I) {
     const CFA &C = R.Unit.get(I);
-    for (const auto &[Id, ByState] : movesOf(R, Values, I)) {
+    for (const auto &[Id, ByState] : Values.Moves[I]) {
       Site S;
       S.E = &C.Edges[Id];
       // For a declaration, update the state variable after it rather than
@@ -102,11 +73,9 @@ bool writeGhost(Reduction &R) {
       if (ByTarget.empty())
         continue;
       for (auto &[To, From] : ByTarget) {
-        Reaction Re;
+        Reaction &Re = S.Reactions.emplace_back();
         Re.States.assign(From.begin(), From.end());
-        Re.Alternatives.emplace_back();
-        Re.Alternatives.back().T = Machine.to(To);
-        S.Reactions.push_back(std::move(Re));
+        Re.Alternatives.emplace_back().T = Machine.to(To);
       }
       S.Dynamic = SomeStay || S.Reactions.size() > 1;
       NeedsState |= S.Dynamic;
@@ -124,7 +93,7 @@ bool writeGhost(Reduction &R) {
   }
 
   std::vector<const Automaton *> Automata = {&Machine.A};
-  Machine.to(Values.initial());
+  Machine.to(Values.Initial);
   Helpers Shared(R.Fresh, R.Edits);
   ReportBuilder Report(false);
   Report.addAutomaton("condition", "", "", Machine.A.States.size());
@@ -145,7 +114,7 @@ bool writeGhost(Reduction &R) {
         R.Tokens, R.Tokens.indexOf(C.Function->getBeginLoc())));
     if (NeedsState && !Defined)
       Shared.line(c::statements("static int $0 = $1;", Unit.GhostsOf[0].State,
-                                Values.initial()));
+                                Values.Initial));
     Defined = true;
     weaveFunction(Unit, Templates, C, Sites[I]);
     R.Sites += Sites[I].size();

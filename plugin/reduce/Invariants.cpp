@@ -46,13 +46,11 @@ bool assumeInvariants(StringRef File, ASTContext &Context,
   Ranges RangeOf(Tokens);
   for (const Finding &Claim : Found->Invariants) {
     const Stmt *Loop = loopOf(Claim, Context);
-    const auto *While = dyn_cast_or_null<WhileStmt>(Loop);
-    const auto *For = dyn_cast_or_null<ForStmt>(Loop);
     // Insert assumptions only into `while` and `for` loops with a condition.
     // Verifiers disagree about where the head of other kinds of loops is.
-    const Expr *Guard = While ? While->getCond()
-                        : For ? For->getCond()
-                              : nullptr;
+    const Expr *Guard = isa_and_nonnull<WhileStmt, ForStmt>(Loop)
+                            ? controllingExpression(Loop)
+                            : nullptr;
     if (const TokenRange Range = Guard ? RangeOf.of(Guard) : TokenRange();
         !Range.empty())
       Edits.insertAfter(Range.Begin - 1,

@@ -17,10 +17,16 @@ using namespace clang;
 namespace transver {
 namespace {
 
-void report(DiagnosticsEngine &Diags, DiagnosticsEngine::Level Level,
-            SourceLocation Loc, const Twine &Text) {
-  Diags.Report(Loc, Diags.getCustomDiagID(Level, "%0"))
-      << ("transver: " + Text).str();
+void report(const ASTContext &Context, DiagnosticsEngine::Level Level,
+            const Twine &Text, SourceLocation Loc = {}) {
+  diagnose(Context.getDiagnostics(), Level, Loc, "%0") << Text.str();
+}
+
+/// Reports \p Text at \p Range in the source of the condition \p C.
+void reportIn(const Condition &C, TextRange Range, ASTContext &Context,
+              AutomatonDiagnostic::Level Level, const std::string &Text) {
+  showMessages(C.Source, AutomatonDiagnostic{Level, Range, Text, ""},
+               Context.getDiagnostics(), Context.getSourceManager());
 }
 
 llvm::Expected<std::unique_ptr<llvm::MemoryBuffer>>
@@ -41,19 +47,14 @@ textOfCondition(const Covered &Runs, ASTContext &Context,
 bool checkProgramHash(const Condition &C, ASTContext &Context) {
   if (C.Program.empty())
     return true;
-  SourceManager &SM = Context.getSourceManager();
-  std::string Own = hashOfInput(SM);
-  if (Own == C.Program)
-    return true;
-  std::vector<AutomatonDiagnostic> Message = {
-      {AutomatonDiagnostic::Level::Error,
-       C.Parsed.Automata.front().ProgramRange,
-       "the condition was generated for a different program; the hash of this "
-       "one is '" +
-           Own + "'",
-       ""}};
-  showMessages(C.Source, Message, Context.getDiagnostics(), SM);
-  return false;
+  const std::string Own = hashOfInput(Context.getSourceManager());
+  if (Own != C.Program)
+    reportIn(C, C.Parsed.Automata.front().ProgramRange, Context,
+             AutomatonDiagnostic::Level::Error,
+             "the condition was generated for a different program; the hash of "
+             "this one is '" +
+                 Own + "'");
+  return Own == C.Program;
 }
 
 /// Warns about program operations for which a condition automaton from
@@ -64,7 +65,6 @@ void reportUnlisted(const ConditionRun &Run, ASTContext &Context) {
   unsigned Count = 0;
   if (!Run.condition().IsCPAchecker)
     return;
-  DiagnosticsEngine &Diags = Context.getDiagnostics();
   for (const auto &[State, Edge] : Run.Unlisted) {
     if (++Count > MaxWarnings)
       break;
@@ -72,13 +72,14 @@ void reportUnlisted(const ConditionRun &Run, ASTContext &Context) {
     SourceLocation Loc = Edge->E->Op.Var ? Edge->E->Op.Var->getLocation()
                          : Node          ? Node->getBeginLoc()
                                          : Edge->C->Function->getLocation();
-    report(Diags, DiagnosticsEngine::Warning, Loc,
+    report(Context, DiagnosticsEngine::Warning,
            "state '" + Run.condition().States[State].Name +
                "' of the condition has no transition for this step; no paths "
-               "are removed after it");
+               "are removed after it",
+           Loc);
   }
   if (Run.Unlisted.size() > MaxWarnings)
-    report(Diags, DiagnosticsEngine::Note, SourceLocation(),
+    report(Context, DiagnosticsEngine::Note,
            Twine(Run.Unlisted.size() - MaxWarnings) +
                " more states have no transition for a step");
 }
@@ -108,8 +109,7 @@ void reportUsedCuts(const ConditionRun &Run, ASTContext &Context) {
     }
   });
   if (C.IsContracted && !Run.Unlisted.empty() && Used < Cuts)
-    report(Context.getDiagnostics(), DiagnosticsEngine::Warning,
-           SourceLocation(),
+    report(Context, DiagnosticsEngine::Warning,
            Twine(Used) + " of " + Twine(Cuts) +
                " transitions into accepting states of the condition match the "
                "program; some verified paths may be kept");
@@ -123,23 +123,13 @@ void reportUnused(const ConditionRun &Run, ASTContext &Context) {
       !Run.Used.empty())
     return;
   if (!C.canAccept(C.Initial))
-    return report(Context.getDiagnostics(), DiagnosticsEngine::Remark,
-                  SourceLocation(),
+    return report(Context, DiagnosticsEngine::Remark,
                   "the condition covers no execution; no paths are removed");
-  std::vector<AutomatonDiagnostic> Message = {
-      {AutomatonDiagnostic::Level::Warning, C.States[C.Initial].Range,
-       "no transition of the condition matches a step of the program; no paths "
-       "are removed",
-       ""}};
-  showMessages(C.Source, Message, Context.getDiagnostics(),
-               Context.getSourceManager());
-}
-
-std::string percent(unsigned Part, unsigned Whole) {
-  std::string Text;
-  llvm::raw_string_ostream OS(Text);
-  OS << llvm::format("%.0f %%", Whole ? 100.0 * Part / Whole : 0.0);
-  return OS.str();
+  reportIn(
+      C, C.States[C.Initial].Range, Context,
+      AutomatonDiagnostic::Level::Warning,
+      "no transition of the condition matches a step of the program; no paths "
+      "are removed");
 }
 
 /// Prints the table for --stats.
@@ -159,17 +149,19 @@ void printStats(Reduction &R, const ConditionRun &Run) {
     All += S.IsAccepting ? 0 : S.Transitions.size();
   forEachRelevantTransition(C,
                             [&](const ConditionTransition &) { ++Relevant; });
-  auto Row = [&](StringRef Name, unsigned Value, const Twine &Rest = "") {
-    OS << llvm::left_justify(Name, 48) << Value << Rest << '\n';
+  auto Row = [&](StringRef Name, unsigned Value,
+                 std::optional<unsigned> Of = {}) {
+    OS << llvm::left_justify(Name, 48) << Value;
+    if (Of)
+      OS << llvm::format(" (%.0f %%)", *Of ? 100.0 * Value / *Of : 0.0);
+    OS << '\n';
   };
   Row("states of the condition", C.States.size());
   Row("states of the determinized condition", Run.size() - 1);
   Row("locations of the program", Before.Locations);
   Row("edges of the program", Before.Edges);
-  Row("locations of the residual program", After.Locations,
-      " (" + percent(After.Locations, Before.Locations) + ")");
-  Row("edges of the residual program", After.Edges,
-      " (" + percent(After.Edges, Before.Edges) + ")");
+  Row("locations of the residual program", After.Locations, Before.Locations);
+  Row("edges of the residual program", After.Edges, Before.Edges);
   Row("edges of the condition", All);
   Row("edges of the condition that can lead to a cut", Relevant);
   Row("edges of the condition that matched a step", Run.Used.size());
@@ -187,32 +179,6 @@ void printStats(Reduction &R, const ConditionRun &Run) {
     OS << Buffer.getBufferIdentifier() << ':' << Line
        << ": unmatched: " << Text.slice(T.Range.Begin, T.Range.End) << '\n';
   });
-}
-
-Residual::Options optionsOf(const Options &Opts) {
-  Residual::Options R;
-  R.Dynamic = Opts.Reducer == ReducerKind::Ghost;
-  R.Bound = Opts.FoldBound;
-  switch (Opts.Reducer) {
-  case ReducerKind::FoldLocation:
-    R.Folding = Fold::Location;
-    break;
-  case ReducerKind::FoldLoops:
-    R.Folding = Fold::Loops;
-    break;
-  case ReducerKind::FoldBound:
-    R.Folding = Fold::Bound;
-    break;
-  case ReducerKind::FoldContext:
-    R.Folding = Fold::Context;
-    break;
-  case ReducerKind::FoldExceptLoops:
-    R.Folding = Fold::ExceptLoops;
-    break;
-  default:
-    break;
-  }
-  return R;
 }
 
 /// Returns a call at which unfolding would lose precision. At such a call,
@@ -244,9 +210,8 @@ bool write(Reduction &R, ConditionRun &Run) {
   // states are merged.
   std::optional<Residual> Kept;
   const auto Keep = [&]() -> Residual & {
-    Residual::Options Opts;
-    Opts.Dynamic = true;
-    return Kept ? *Kept : Kept.emplace(R.Unit, R.Steps, Run, Opts);
+    return Kept ? *Kept
+                : Kept.emplace(R.Unit, R.Steps, Run, ReducerKind::Ghost);
   };
   std::string Reason;
   SourceLocation ReasonLoc;
@@ -258,8 +223,9 @@ bool write(Reduction &R, ConditionRun &Run) {
   if (Reason.empty() &&
       (R.Product.initial() == 0 || writeProduct(R, Reason, ReasonLoc)))
     return true;
-  report(R.Context.getDiagnostics(), DiagnosticsEngine::Warning, ReasonLoc,
-         Reason + "; the state of the condition is kept in a variable instead");
+  report(R.Context, DiagnosticsEngine::Warning,
+         Reason + "; the state of the condition is kept in a variable instead",
+         ReasonLoc);
   Residual &Dynamic = Keep();
   Reduction Other{R.Context, R.Tokens, R.Opts,  R.Edits,   R.Unit,
                   R.Steps,   Dynamic,  R.Fresh, R.RangeOf, R.CutFunction};
@@ -353,10 +319,9 @@ std::string hashOfInput(const SourceManager &SM) {
 ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,
                     const Options &Opts, EditSet &Edits) {
   ReduceResult Result;
-  DiagnosticsEngine &Diags = Context.getDiagnostics();
   auto Buffer = textOfCondition(Opts.Condition, Context, Tokens);
   if (!Buffer) {
-    report(Diags, DiagnosticsEngine::Error, SourceLocation(),
+    report(Context, DiagnosticsEngine::Error,
            "cannot read condition '" + Opts.Condition.File +
                "': " + toString(Buffer.takeError()));
     Result.Good = false;
@@ -364,7 +329,7 @@ ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,
   }
   std::unique_ptr<Condition> C =
       readCondition(std::move(*Buffer), staticDeclarations(Context, Tokens));
-  showMessages(C->Source, C->Parsed.Diagnostics, Diags,
+  showMessages(C->Source, C->Parsed.Diagnostics, Context.getDiagnostics(),
                Context.getSourceManager());
   Result.Good = !C->Parsed.hasErrors() && checkProgramHash(*C, Context);
   if (!Result.Good)
@@ -375,7 +340,7 @@ ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,
   Ranges RangeOf(Tokens);
   ProgramSteps Steps(Unit, Tokens, RangeOf, C.get());
   ConditionRun Run(*C, Steps);
-  Residual Product(Unit, Steps, Run, optionsOf(Opts));
+  Residual Product(Unit, Steps, Run, Opts.Reducer, Opts.FoldBound);
   Names Fresh(Tokens);
   Reduction R{Context, Tokens,  Opts,  Edits,   Unit,
               Steps,   Product, Fresh, RangeOf, Fresh.fresh("cut")};
@@ -390,11 +355,11 @@ ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,
     return Result;
   }
   if (Run.TooMany)
-    report(Diags, DiagnosticsEngine::Warning, SourceLocation(),
+    report(Context, DiagnosticsEngine::Warning,
            "the determinized condition has too many states; some covered paths "
            "are kept");
   if (C->ProvesNothing)
-    report(Diags, DiagnosticsEngine::Remark, SourceLocation(),
+    report(Context, DiagnosticsEngine::Remark,
            "the paths that this condition covers were not verified; a proof of "
            "the residual program does not apply to the original");
   reportUnused(Run, Context);

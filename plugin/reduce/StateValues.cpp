@@ -2,43 +2,91 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/StateValues.h"
-#include <numeric>
+#include "llvm/ADT/DenseSet.h"
 
 using namespace clang;
 
 namespace transver {
+namespace {
 
-StateValues::StateValues(Reduction &R) {
-  connect(R);
-  coalesce();
-  number();
-}
+/// Partitions the product nodes into classes that share a value.
+struct ValueClasses {
+  unsigned find(unsigned Node);
+  void unite(unsigned A, unsigned B);
+  bool conflict(unsigned A, unsigned B);
 
-unsigned StateValues::node(const Place &P, State S, bool IsLive) {
+  std::vector<unsigned> Parent; ///< A union-find forest.
+  /// The program points at which an equivalence class has nodes. Stored at the
+  /// representative of the class.
+  struct Extent {
+    /// All has the program points of all nodes in the class. Live omits the
+    /// nodes from which the condition automaton cannot accept any path, since
+    /// the value of the state variable does not matter at those nodes.
+    llvm::DenseSet<unsigned> All, Live;
+  };
+  std::vector<Extent> In;
+};
+
+class ValueAssigner {
+public:
+  explicit ValueAssigner(Reduction &R) : R(R) {}
+  StateValues run();
+
+private:
+  using State = Residual::State;
+  /// A program point at which the state variable has a value: its kind, the
+  /// index of its function, and its location or call edge.
+  enum class PlaceKind { Location, Call, Outside };
+  using Place = std::tuple<PlaceKind, unsigned, unsigned>;
+  /// The product nodes before and after an edge. If the path is cut off on the
+  /// edge, both are the same.
+  struct Move {
+    unsigned From, To;
+    bool IsCut = false;
+  };
+
+  unsigned node(const Place &P, State S, bool IsLive = true);
+  unsigned at(unsigned I, LocationId L, State S) {
+    return node({PlaceKind::Location, I, L}, S, R.Product.isLive(I, L, S));
+  }
+  unsigned outside(State S) { return node({PlaceKind::Outside, 0, 0}, S); }
+  void connect(unsigned I);
+  template <typename Range>
+  unsigned coalesce(ValueClasses &Trial, Range &&Edges);
+  std::vector<unsigned> number();
+
+  Reduction &R;
+  std::map<Place, unsigned> Places;
+  /// The index of the node for each pair of program point and state.
+  std::map<std::pair<unsigned, State>, unsigned> Nodes;
+  std::vector<State> StateOf; ///< For each node.
+  ValueClasses Classes;
+  /// The moves on each function's edges that the condition automaton observes.
+  std::map<std::pair<unsigned, EdgeId>, std::vector<Move>> Moves;
+};
+
+} // namespace
+
+unsigned ValueAssigner::node(const Place &P, State S, bool IsLive) {
   unsigned At = Places.try_emplace(P, Places.size()).first->second;
-  auto [Found, IsNew] = Nodes.try_emplace({At, S}, PlaceOf.size());
+  auto [Found, IsNew] = Nodes.try_emplace({At, S}, StateOf.size());
   if (IsNew) {
-    Parent.push_back(PlaceOf.size());
-    PlaceOf.push_back(At);
-    In.emplace_back();
-    In.back().All.insert(At);
+    StateOf.push_back(S);
+    Classes.Parent.push_back(Found->second);
+    Classes.In.emplace_back().All.insert(At);
     if (IsLive)
-      In.back().Live.insert(At);
+      Classes.In.back().Live.insert(At);
   }
   return Found->second;
 }
 
-unsigned StateValues::value(const Place &P, State S) const {
-  return Values[Nodes.at({Places.at(P), S})];
-}
-
-unsigned StateValues::find(unsigned Node) {
+unsigned ValueClasses::find(unsigned Node) {
   while (Parent[Node] != Node)
     Node = Parent[Node] = Parent[Parent[Node]];
   return Node;
 }
 
-void StateValues::unite(unsigned A, unsigned B) {
+void ValueClasses::unite(unsigned A, unsigned B) {
   A = find(A);
   B = find(B);
   if (A == B)
@@ -54,7 +102,7 @@ void StateValues::unite(unsigned A, unsigned B) {
 /// Returns true if the equivalence classes of the nodes \p A and \p B cannot
 /// share a value of the state variable, because they contain different
 /// automaton states at the same program point.
-bool StateValues::conflict(unsigned A, unsigned B) {
+bool ValueClasses::conflict(unsigned A, unsigned B) {
   A = find(A);
   B = find(B);
   if (A == B)
@@ -71,162 +119,141 @@ bool StateValues::conflict(unsigned A, unsigned B) {
   return Meet(In[A].Live, In[B].All) || Meet(In[A].All, In[B].Live);
 }
 
-/// Merges the product nodes that must have the same value of the state
-/// variable. The edges that may change the value are collected in Moves.
-void StateValues::connect(Reduction &R) {
+/// Merges the product nodes of function \p I that must have the same value of
+/// the state variable. The edges that may change it are collected in Moves.
+void ValueAssigner::connect(unsigned I) {
   Residual &Product = R.Product;
-  auto Outside = [&](State S) { return node({Place::Outside, 0, 0}, S); };
-  Start = Outside(Product.initial());
-  for (unsigned I = 0; I < R.Unit.Functions.size(); ++I) {
-    const CFA &C = R.Unit.get(I);
-    const bool IsEntered = R.Unit.calls().isEnteredFromOutside(I);
-    auto At = [&](LocationId L, State S) {
-      return node({Place::Location, I, L}, S, Product.isLive(I, L, S));
-    };
-    std::map<EdgeId, std::vector<std::pair<unsigned, unsigned>>> Own;
-    for (const auto &Entered : Product.instances(I)) {
-      const State Entry = Entered.first;
-      const Residual::Instance &Instance = Entered.second;
-      // If external code calls the function, the state variable still has the
-      // value that it had while that code ran.
-      if (IsEntered || C.Function->isMain())
-        unite(At(C.Entry, Entry), Outside(Entry));
-      if (IsEntered || (C.Function->isMain() && R.Unit.HasExitHandlers))
-        for (State S : Instance.Exits)
-          unite(At(C.Exit, S), Outside(S));
-      for (const auto &[L, States] : Instance.At)
-        for (EdgeId Id : C.Locations[L].Out) {
-          const Edge &E = C.Edges[Id];
-          if (isNeverTaken(E, R.Unit.Context))
+  const CFA &C = R.Unit.get(I);
+  const bool IsEntered = R.Unit.calls().isEnteredFromOutside(I);
+  for (const auto &[Entry, Instance] : Product.instances(I)) {
+    // If external code calls the function, the state variable still has the
+    // value that it had while that code ran.
+    if (IsEntered || C.Function->isMain())
+      Classes.unite(at(I, C.Entry, Entry), outside(Entry));
+    if (IsEntered || (C.Function->isMain() && R.Unit.HasExitHandlers))
+      for (State S : Instance.Exits)
+        Classes.unite(at(I, C.Exit, S), outside(S));
+    for (const auto &[L, States] : Instance.At)
+      for (EdgeId Id : C.Locations[L].Out) {
+        const Edge &E = C.Edges[Id];
+        if (isNeverTaken(E, R.Unit.Context))
+          continue;
+        for (State S : States) {
+          const State To = Product.after(S, I, Id);
+          const unsigned From = at(I, L, S);
+          if (To == Residual::Cut) {
+            Moves[{I, Id}].push_back({From, From, /*IsCut=*/true});
             continue;
-          bool HasStep = !R.Steps.getSteps(C)[Id].Steps.empty();
-          for (State S : States) {
-            State To = Product.after(S, I, Id);
-            unsigned From = At(L, S);
-            if (To == Residual::Cut) {
-              Own[Id].push_back({From, From});
-              continue;
-            }
-            bool IsCall = E.Op.K == Operation::Kind::Call;
-            if (!IsCall)
-              To = Product.afterEdge(I, Entry, Id, To);
-            unsigned Next =
-                IsCall ? node({Place::Call, I, Id}, To) : At(E.To, To);
-            if (HasStep)
-              Own[Id].push_back({From, Next});
-            else
-              unite(From, Next);
-            if (!IsCall)
-              continue;
-            auto Returns = [&](State Exit) {
-              return At(E.To, Product.afterEdge(I, Entry, Id,
-                                                Product.resume(To, Exit)));
-            };
-            CallEffects Callees =
-                callEffectsOf(R.Unit, cast<CallExpr>(E.Op.Node));
-            if (Callees.PassesThrough)
-              unite(Next, Returns(To));
-            if (Callees.CallsBack) {
-              unite(Next, Outside(To));
-              for (State Any : Product.externalExits(To))
-                unite(Outside(Any), Returns(Any));
-            }
-            for (unsigned J : Callees.Defined) {
-              const CFA &Callee = R.Unit.get(J);
-              State In = Product.entry(J, To);
-              auto Of = [&](LocationId L, State S) {
-                return node({Place::Location, J, L}, S,
-                            Product.isLive(J, L, S));
-              };
-              unite(Next, Of(Callee.Entry, In));
-              for (State Exit : Product.exits(J, In))
-                unite(Of(Callee.Exit, Exit), Returns(Exit));
-            }
+          }
+          const bool IsCall = E.Op.K == Operation::Kind::Call;
+          const unsigned Next =
+              IsCall ? node({PlaceKind::Call, I, Id}, To) : at(I, E.To, To);
+          if (R.Steps.getSteps(C)[Id].Steps.empty())
+            Classes.unite(From, Next);
+          else
+            Moves[{I, Id}].push_back({From, Next});
+          if (!IsCall)
+            continue;
+          CallEffects Callees =
+              callEffectsOf(R.Unit, cast<CallExpr>(E.Op.Node));
+          if (Callees.PassesThrough)
+            Classes.unite(Next, at(I, E.To, To));
+          if (Callees.CallsBack) {
+            Classes.unite(Next, outside(To));
+            for (State Any : Product.externalExits(To))
+              Classes.unite(outside(Any), at(I, E.To, Any));
+          }
+          for (unsigned J : Callees.Defined) {
+            const CFA &Callee = R.Unit.get(J);
+            Classes.unite(Next, at(J, Callee.Entry, To));
+            for (State Exit : Product.exits(J, To))
+              Classes.unite(at(J, Callee.Exit, Exit), at(I, E.To, Exit));
           }
         }
-    }
-    for (auto &Edge : Own)
-      Moves.push_back(std::move(Edge.second));
+      }
   }
-  if (R.Unit.calls().hasUnknownCallOrder())
-    for (const auto &[Node, Id] : std::map(Nodes))
-      unite(Id, Outside(Node.second));
 }
 
-/// Goes through the edges in Moves in the given \p Order and, where possible,
-/// gives the nodes before and after each edge the same value. Returns the
-/// number of edges that still need an assignment to the state variable.
-unsigned StateValues::coalesce(llvm::ArrayRef<unsigned> Order) {
-  auto Unite = [&](unsigned Edge) {
-    for (const auto &[From, To] : Moves[Edge])
-      if (!conflict(From, To))
-        unite(From, To);
+/// Goes through \p Edges, the entries of Moves in some order, and where possible
+/// unites the nodes before and after each edge in \p Trial. Returns the number of
+/// edges that still need an assignment to the state variable.
+template <typename Range>
+unsigned ValueAssigner::coalesce(ValueClasses &Trial, Range &&Edges) {
+  auto Unite = [&](const std::vector<Move> &Own) {
+    for (const Move &M : Own)
+      if (!Trial.conflict(M.From, M.To))
+        Trial.unite(M.From, M.To);
   };
   // Start with the edges for which all node pairs can be merged, since those
   // edges then need no inserted code at all.
-  for (unsigned Edge : Order)
-    if (llvm::none_of(Moves[Edge], [&](const auto &Pair) {
-          return Pair.first == Pair.second || conflict(Pair.first, Pair.second);
+  for (const auto &Edge : Edges)
+    if (llvm::none_of(Edge.second, [&](const Move &M) {
+          return M.From == M.To || Trial.conflict(M.From, M.To);
         }))
-      Unite(Edge);
-  unsigned Writes = 0;
-  for (unsigned Edge : Order)
-    Unite(Edge);
-  for (const auto &Pairs : Moves)
-    Writes += llvm::any_of(Pairs, [&](const auto &Pair) {
-      return find(Pair.first) != find(Pair.second);
+      Unite(Edge.second);
+  for (const auto &Edge : Edges)
+    Unite(Edge.second);
+  return llvm::count_if(Edges, [&](const auto &Edge) {
+    return llvm::any_of(Edge.second, [&](const Move &M) {
+      return Trial.find(M.From) != Trial.find(M.To);
     });
-  return Writes;
-}
-
-/// Merges nodes so that few edges need an assignment to the state variable.
-/// Finding the minimum is as hard as graph coloring, so this tries two greedy
-/// orders and keeps the better result.
-void StateValues::coalesce() {
-  std::vector<unsigned> Order(Moves.size());
-  std::iota(Order.begin(), Order.end(), 0);
-  auto OldParent = Parent;
-  auto OldIn = In;
-  unsigned Forward = coalesce(Order);
-  std::swap(OldParent, Parent);
-  std::swap(OldIn, In);
-  std::reverse(Order.begin(), Order.end());
-  if (coalesce(Order) < Forward)
-    return;
-  std::swap(OldParent, Parent);
-  std::swap(OldIn, In);
+  });
 }
 
 /// Assigns a value of the state variable to each equivalence class of nodes,
 /// such that classes that occur at the same program point get different values.
 /// Prefers the number of the first automaton state in the class, so that the
 /// values match the dumps of the product.
-void StateValues::number() {
-  std::vector<State> StateOf(PlaceOf.size());
-  for (const auto &[Node, Id] : Nodes)
-    StateOf[Id] = Node.second;
+std::vector<unsigned> ValueAssigner::number() {
   // For each program point, the values in use and the least unused one.
   std::vector<llvm::DenseSet<unsigned>> Taken(Places.size());
   std::vector<unsigned> LeastFree(Places.size());
   constexpr unsigned None = ~0u;
-  std::vector<unsigned> Number(PlaceOf.size(), None);
-  for (unsigned N = 0; N < PlaceOf.size(); ++N) {
-    unsigned StepClass = find(N);
-    if (Number[StepClass] == None) {
+  std::vector<unsigned> Values(StateOf.size(), None);
+  for (unsigned N = 0; N < StateOf.size(); ++N) {
+    const unsigned Class = Classes.find(N);
+    if (Values[Class] == None) {
+      const llvm::DenseSet<unsigned> &All = Classes.In[Class].All;
       unsigned Free = StateOf[N], Least = 0;
-      for (unsigned At : In[StepClass].All)
+      for (unsigned At : All)
         Least = std::max(Least, LeastFree[At]);
-      while (llvm::any_of(In[StepClass].All,
-                          [&](unsigned At) { return Taken[At].count(Free); }))
+      while (
+          llvm::any_of(All, [&](unsigned At) { return Taken[At].count(Free); }))
         Free = Least++;
-      Number[StepClass] = Free;
-      for (unsigned At : In[StepClass].All)
+      Values[Class] = Free;
+      for (unsigned At : All)
         for (Taken[At].insert(Free); Taken[At].count(LeastFree[At]);)
           ++LeastFree[At];
     }
-    Values.push_back(Number[StepClass]);
+    Values[N] = Values[Class];
   }
-  Initial = Values[Start];
+  return Values;
 }
+
+StateValues ValueAssigner::run() {
+  const unsigned Start = outside(R.Product.initial());
+  for (unsigned I = 0; I < R.Unit.Functions.size(); ++I)
+    connect(I);
+  if (R.Unit.calls().hasUnknownCallOrder())
+    for (const auto &[Node, Id] : std::map(Nodes))
+      Classes.unite(Id, outside(Node.second));
+  // Minimizing the assignments to the state variable is as hard as graph
+  // coloring, so try two greedy orders and keep the better result.
+  ValueClasses Backward = Classes;
+  if (coalesce(Backward, llvm::reverse(Moves)) < coalesce(Classes, Moves))
+    Classes = std::move(Backward);
+  const std::vector<unsigned> Values = number();
+  StateValues Result = {Values[Start], {}};
+  Result.Moves.resize(R.Unit.Functions.size());
+  // Automaton states that share a value of the state variable are
+  // interchangeable, so keep only the first entry for each value.
+  for (const auto &[Edge, Own] : Moves)
+    for (const Move &M : Own)
+      Result.Moves[Edge.first][Edge.second].try_emplace(
+          Values[M.From], M.IsCut ? Residual::Cut : Values[M.To]);
+  return Result;
+}
+
+StateValues assignStateValues(Reduction &R) { return ValueAssigner(R).run(); }
 
 } // namespace transver

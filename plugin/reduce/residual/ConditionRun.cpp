@@ -49,7 +49,7 @@ static llvm::SmallVector<unsigned, 8> candidatesOf(const ConditionState &From,
   llvm::SmallSetVector<unsigned, 4> Lines;
   Lines.insert(0);
   ProgramSteps::forEachPlace(In, [&](clang::SourceLocation Loc) {
-    Lines.insert(SM.getPresumedLineNumber(SM.getExpansionLoc(Loc)));
+    Lines.insert(SM.getPresumedLineNumber(Loc));
   });
   llvm::SmallVector<unsigned, 8> All;
   for (unsigned Line : Lines)
@@ -99,14 +99,10 @@ bool ConditionRun::step(const Member &M, const Step &S, const EdgeSteps &In,
     if (T.IsTrue && T.To != ResidualState) {
       if (C.States[T.To].IsAccepting)
         return true;
-      Member To = {T.To, M.Matched && !Everything && C.reachesCatchAll(T.To),
-                   M.Count};
-      if (T.Counter == ConditionTransition::Count::Reset)
-        To.Count = 0;
-      else if (T.Counter == ConditionTransition::Count::Increment)
-        To.Count = M.Count < C.Threshold ? M.Count + 1 : M.Count;
       if (C.canAccept(T.To))
-        Into.push_back(To);
+        Into.push_back({T.To,
+                        M.Matched && !Everything && C.reachesCatchAll(T.To),
+                        countAfter(T, M.Count)});
     }
     if (From.UseFirst)
       return false;
@@ -120,26 +116,34 @@ bool ConditionRun::step(const Member &M, const Step &S, const EdgeSteps &In,
   return false;
 }
 
-ConditionRun::Id ConditionRun::after(Id From, const EdgeSteps &Edge) {
-  for (const Step &S : Edge.Steps) {
-    if (From == Residual || From == Cut)
-      return From;
-    Set Next;
-    // Copy the set: intern() may reallocate Sets.
-    Set Members = Sets[From];
-    for (const Member &M : Members)
-      if (step(M, S, Edge, Next))
-        return Cut;
-    From = intern(std::move(Next));
-  }
-  return From;
+ConditionRun::Id ConditionRun::step(Id From, const Step &S,
+                                    const EdgeSteps &In) {
+  Set Next;
+  for (const Member &M : Sets[From])
+    if (step(M, S, In, Next))
+      return Cut;
+  return intern(std::move(Next));
 }
 
-void ConditionRun::after(Id From, const EdgeSteps &Edge,
-                         llvm::SmallVectorImpl<Id> &Into) {
-  if (C.IsContracted)
-    return runContracted(From, Edge, Into);
-  Into.assign(1, after(From, Edge));
+unsigned ConditionRun::countAfter(const ConditionTransition &T,
+                                  unsigned Count) const {
+  if (T.Counter == ConditionTransition::Count::Increment)
+    return std::min(Count + 1, C.Threshold);
+  return T.Counter == ConditionTransition::Count::Reset ? 0 : Count;
+}
+
+llvm::SmallVector<ConditionRun::Id, 2>
+ConditionRun::after(Id From, const EdgeSteps &Edge) {
+  llvm::SmallVector<Id, 2> Reached = {From};
+  for (const Step &S : Edge.Steps)
+    for (Id D : std::exchange(Reached, {}))
+      if (D == Residual || D == Cut)
+        Reached.push_back(D);
+      else if (C.IsContracted)
+        move(D, S, Edge, Reached);
+      else
+        Reached.push_back(step(D, S, Edge));
+  return Reached;
 }
 
 std::string ConditionRun::describe(Id State) const {

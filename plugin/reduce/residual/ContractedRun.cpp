@@ -61,10 +61,7 @@ ConditionRun::Id ConditionRun::take(const ConditionTransition &T, Member M) {
     return Residual;
   if (C.States[T.To].IsAccepting)
     return Cut;
-  if (T.Counter == ConditionTransition::Count::Reset)
-    M.Count = 0;
-  else if (T.Counter == ConditionTransition::Count::Increment)
-    M.Count = std::min(M.Count + 1, C.Threshold);
+  M.Count = countAfter(T, M.Count);
   M.State = T.To;
   return C.canAccept(T.To) ? intern({M}) : Residual;
 }
@@ -166,22 +163,9 @@ ConditionRun::resolveIndirectCall(Member M, const clang::FunctionDecl *Callee) {
   return Residual;
 }
 
-bool ConditionRun::passes(const Member &M,
-                          const CPAcheckerCFA::EnclosingText *In) const {
-  bool Known = false;
-  for (; In; In = In->Outer) {
-    if (In->IsPrinted)
-      return true;
-    for (unsigned Text : In->Text)
-      if (C.Passed.count({M.State, Text}))
-        return true;
-    Known = true;
-  }
-  return !Known;
-}
-
-void ConditionRun::move(const Member &M, const Step &S, const EdgeSteps &In,
+void ConditionRun::move(Id From, const Step &S, const EdgeSteps &In,
                         llvm::SmallVectorImpl<Id> &Into) {
+  const Member M = Sets[From].front();
   Member To = M;
   switch (S.M) {
   case Move::None:
@@ -192,11 +176,15 @@ void ConditionRun::move(const Member &M, const Step &S, const EdgeSteps &In,
         for (const CPAcheckerCFA::EnclosingText *A = S.In; A; A = A->Outer)
           if (llvm::is_contained(A->Text, T.Text))
             return Into.push_back(take(T, M));
-    if (!passes(M, S.In)) {
-      Unlisted.try_emplace(M.State, &In);
-      return Into.push_back(Residual);
-    }
-    break;
+    for (const CPAcheckerCFA::EnclosingText *A = S.In; A; A = A->Outer)
+      if (A->IsPrinted || llvm::any_of(A->Text, [&](unsigned Text) {
+            return C.Passed.count({M.State, Text});
+          }))
+        return Into.push_back(From);
+    [[fallthrough]];
+  case Move::Unknown:
+    Unlisted.try_emplace(M.State, &In);
+    return Into.push_back(Residual);
   case Move::Branches:
   case Move::Equals:
   case Move::InRange:
@@ -214,9 +202,9 @@ void ConditionRun::move(const Member &M, const Step &S, const EdgeSteps &In,
       if (Into[I] == None) {
         if (!IsLeftOut)
           Unlisted.try_emplace(M.State, &In);
-        Into[I] = IsLeftOut ? intern({M}) : Id(Residual);
+        Into[I] = IsLeftOut ? From : Residual;
       } else if (IsLeftOut) {
-        Into.push_back(intern({M}));
+        Into.push_back(From);
         break;
       }
     return;
@@ -238,28 +226,8 @@ void ConditionRun::move(const Member &M, const Step &S, const EdgeSteps &In,
       return Into.push_back(resolveIndirectCall(M, nullptr));
     To.Call = Calling::No;
     break;
-  case Move::Unknown:
-    Unlisted.try_emplace(M.State, &In);
-    return Into.push_back(Residual);
   }
-  Into.push_back(To == M ? Moving : intern({To}));
-}
-
-void ConditionRun::runContracted(Id From, const EdgeSteps &Edge,
-                                 llvm::SmallVectorImpl<Id> &Into) {
-  Into.assign(1, From);
-  for (const Step &S : Edge.Steps) {
-    llvm::SmallVector<Id, 2> Next;
-    for (Id D : Into) {
-      if (D == Residual || D == Cut) {
-        Next.push_back(D);
-        continue;
-      }
-      Moving = D;
-      move(Member(Sets[D].front()), S, Edge, Next);
-    }
-    Into.swap(Next);
-  }
+  Into.push_back(To == M ? From : intern({To}));
 }
 
 } // namespace transver

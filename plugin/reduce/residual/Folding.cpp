@@ -40,28 +40,22 @@ MergedStates::State MergedStates::after(State From, const EdgeSteps &Edge) {
     return From;
   assert(From < Sets.size() && "a path continues after its cut");
   Members Next;
-  bool Covered = true;
-  llvm::SmallVector<ConditionRun::Id, 2> After;
-  for (ConditionRun::Id D : Members(Sets[From].first)) {
-    Run.after(D, Edge, After);
-    for (ConditionRun::Id To : After) {
-      if (To == ConditionRun::Cut)
-        continue;
-      Covered = false;
-      Next.push_back(To);
-    }
-  }
-  return Covered ? Cut : intern(std::move(Next), Sets[From].second);
+  for (ConditionRun::Id D : Sets[From].first)
+    for (ConditionRun::Id To : Run.after(D, Edge))
+      if (To != ConditionRun::Cut)
+        Next.push_back(To);
+  return Next.empty() ? Cut : intern(std::move(Next), Sets[From].second);
 }
 
-Folder::Folder(UnitCFAs &Unit, MergedStates &States, Fold Folding,
+Folder::Folder(UnitCFAs &Unit, MergedStates &States, ReducerKind Kind,
                unsigned Bound)
-    : Unit(Unit), States(States), Folding(Folding), Bound(Bound),
+    : Unit(Unit), States(States), Kind(Kind), Bound(Bound),
       LoopsOf(Unit.Functions.size()) {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
     for (LocationId L = 0; L < C.Locations.size(); ++L)
-      if (C.Locations[L].IsLoopHead && Folding != Fold::None)
+      if (C.Locations[L].IsLoopHead && (Kind == ReducerKind::FoldContext ||
+                                        Kind == ReducerKind::FoldExceptLoops))
         LoopsOf[I].push_back({L, loopRegion(C, L, Unit.Context)});
   }
 }
@@ -79,24 +73,25 @@ void Folder::complete(MergePoint &U) {
 }
 
 bool Folder::isFolded(unsigned I, LocationId L) const {
-  switch (Folding) {
-  case Fold::None:
-    return false;
-  case Fold::Location:
+  switch (Kind) {
+  case ReducerKind::FoldLocation:
     return true;
-  case Fold::Loops:
-  case Fold::Bound:
-  case Fold::Context:
+  // At a loop head, FoldBound keeps the first Bound states separate. FoldContext
+  // merges only the paths that entered the loop in the same state.
+  case ReducerKind::FoldLoops:
+  case ReducerKind::FoldBound:
+  case ReducerKind::FoldContext:
     return Unit.Functions[I].Automaton->Locations[L].IsLoopHead;
-  case Fold::ExceptLoops:
+  case ReducerKind::FoldExceptLoops:
     return llvm::none_of(LoopsOf[I],
                          [&](const auto &Loop) { return Loop.second.test(L); });
+  default:
+    return false;
   }
-  return false;
 }
 
 Folder::State Folder::folded(unsigned I, State Entry, LocationId L, State S) {
-  if (Folding == Fold::Context && S != 0) {
+  if (Kind == ReducerKind::FoldContext && S != 0) {
     MergedStates::Context Around;
     for (const auto &[Head, From] : States.context(S))
       for (const auto &[Other, Region] : LoopsOf[I])
@@ -111,12 +106,11 @@ Folder::State Folder::folded(unsigned I, State Entry, LocationId L, State S) {
   }
   if (S == 0 || !isFolded(I, L))
     return S;
-  bool PerContext = Folding == Fold::Context;
-  State Key = Folding == Fold::Location ? 0 : Entry;
-  if (PerContext)
+  State Key = Kind == ReducerKind::FoldLocation ? 0 : Entry;
+  if (Kind == ReducerKind::FoldContext)
     Key = States.intern({ConditionRun::Id(Entry + 1)}, States.context(S));
   MergePoint &U = MergePoints[{I, Key, L}];
-  if (Folding == Fold::Bound) {
+  if (Kind == ReducerKind::FoldBound) {
     if (llvm::is_contained(U.Separate, S))
       return S;
     if (U.Separate.size() < Bound) {

@@ -4,6 +4,7 @@
 #include "reduce/residual/Residual.h"
 #include "support/Library.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SetVector.h"
 
 using namespace clang;
 
@@ -28,7 +29,7 @@ Residual::State Residual::at(unsigned I, State Entry, LocationId L, State S) {
 
 Residual::State Residual::afterEdge(unsigned I, State Entry, EdgeId Id,
                                     State S) {
-  return Opts.Dynamic ? S : at(I, Entry, Unit.get(I).Edges[Id].To, S);
+  return isGhost() ? S : at(I, Entry, Unit.get(I).Edges[Id].To, S);
 }
 
 Residual::State Residual::entry(unsigned I, State S) {
@@ -38,9 +39,9 @@ Residual::State Residual::entry(unsigned I, State S) {
   // the caller's loops, which do not matter in the callee.
   S = States.intern(States.members(S));
   const CFA &C = Unit.get(I);
-  if (Opts.Folding == Fold::Location)
+  if (Kind == ReducerKind::FoldLocation)
     S = Folds.folded(I, 0, C.Entry, S);
-  return S == 0 || Opts.Dynamic || isLive(I, C.Entry, S, S) ? S : 0;
+  return S == 0 || isGhost() || isLive(I, C.Entry, S, S) ? S : 0;
 }
 
 const std::set<Residual::State> &Residual::exits(unsigned I,
@@ -103,8 +104,11 @@ private:
     }
   };
 
-  void enter(unsigned I, State S);
-  void reach(unsigned I, State Entry, LocationId L, State S);
+  /// Schedules \p N unless it has been reached before, and returns it.
+  Node reach(Node N);
+  Node enter(unsigned I, State S) {
+    return reach({I, S, Unit.get(I).Entry, S});
+  }
   void expand(const Node &N);
   void call(const Node &N, EdgeId Id, State S);
   void callFunction(const Caller &Call, unsigned I);
@@ -124,22 +128,19 @@ private:
   std::vector<Node> Cutting;
 };
 
-void Residual::Explorer::reach(unsigned I, State Entry, LocationId L, State S) {
-  std::set<State> &Here =
-      I == ExternalCode ? P.ExternalExits[Entry] : P.Functions[I][Entry].At[L];
-  if (Here.insert(S).second)
-    Work.push_back({I, Entry, L, S});
-}
-
-void Residual::Explorer::enter(unsigned I, State S) {
-  reach(I, S, Unit.get(I).Entry, S);
+Residual::Node Residual::Explorer::reach(Node N) {
+  std::set<State> &Here = N.Function == ExternalCode
+                              ? P.ExternalExits[N.Entry]
+                              : P.Functions[N.Function][N.Entry].At[N.At];
+  if (Here.insert(N.S).second)
+    Work.push_back(N);
+  return N;
 }
 
 /// Starts external code in the automaton state \p S, and returns its node.
 Residual::Node Residual::Explorer::enterExternal(State S) {
-  const State Entry = P.Opts.Dynamic ? S : 0;
-  reach(ExternalCode, Entry, 0, Entry);
-  return {ExternalCode, Entry, 0, Entry};
+  const State Entry = P.isGhost() ? S : 0;
+  return reach({ExternalCode, Entry, 0, Entry});
 }
 
 /// Continues the exploration after the call site \p Call, whose callee returns
@@ -152,8 +153,7 @@ void Residual::Explorer::returnTo(const Caller &Call, State Exit,
     Next.At = Unit.get(Next.Function).Edges[Call.Call].To;
     Next.S = P.afterEdge(Next.Function, Next.Entry, Call.Call, Next.S);
   }
-  Graph.push_back({From, Next});
-  reach(Next.Function, Next.Entry, Next.At, Next.S);
+  Graph.push_back({From, reach(Next)});
 }
 
 void Residual::Explorer::returnToCallers(const Node &N) {
@@ -163,9 +163,8 @@ void Residual::Explorer::returnToCallers(const Node &N) {
 
 void Residual::Explorer::callFunction(const Caller &Call, unsigned I) {
   const State Entry = P.entry(I, Call.Calling);
-  Graph.push_back({Call.From, {I, Entry, Unit.get(I).Entry, Entry}});
+  Graph.push_back({Call.From, enter(I, Entry)});
   Callers[{I, Entry}].insert(Call);
-  enter(I, Entry);
   for (State Exit : P.exits(I, Entry))
     returnTo(Call, Exit, {I, Entry, Unit.get(I).Exit, Exit});
 }
@@ -176,7 +175,7 @@ void Residual::Explorer::call(const Node &N, EdgeId Id, State S) {
   Caller Call = {N, S, Id};
   if (To.CallsBack) {
     const Node Entry = enterExternal(S);
-    if (!P.Opts.Dynamic) {
+    if (!P.isGhost()) {
       if (S != 0)
         P.ResettingCalls.insert({N.Function, Id});
       return returnTo(Call, 0, N);
@@ -211,18 +210,13 @@ void Residual::Explorer::expand(const Node &N) {
     if (isNeverTaken(E, Unit.Context))
       continue;
     State S = P.after(N.S, N.Function, Id);
-    if (S == Cut) {
+    if (S == Cut)
       Cutting.push_back(N);
-      continue;
-    }
-    if (E.Op.K == Operation::Kind::Call) {
+    else if (E.Op.K == Operation::Kind::Call)
       call(N, Id, S);
-      continue;
-    }
-    Node Next = {N.Function, N.Entry, E.To,
-                 P.afterEdge(N.Function, N.Entry, Id, S)};
-    Graph.push_back({N, Next});
-    reach(Next.Function, Next.Entry, Next.At, Next.S);
+    else
+      Graph.push_back({N, reach({N.Function, N.Entry, E.To,
+                                 P.afterEdge(N.Function, N.Entry, Id, S)})});
   }
 }
 
@@ -244,7 +238,7 @@ Residual::Explorer::Explorer(Residual &P) : P(P), Unit(P.Unit) {
       Work.pop_back();
       expand(N);
     }
-    if (!Calls.hasUnknownCallOrder() || !P.Opts.Dynamic)
+    if (!Calls.hasUnknownCallOrder() || !P.isGhost())
       break;
     size_t Before = Seen.size();
     for (unsigned I = 0; I < P.Functions.size(); ++I)
@@ -256,7 +250,7 @@ Residual::Explorer::Explorer(Residual &P) : P(P), Unit(P.Unit) {
     for (unsigned I = 0; I < P.Functions.size(); ++I)
       for (LocationId L = 0; L < Unit.get(I).Locations.size(); ++L)
         for (State S : Seen)
-          reach(I, 0, L, S);
+          reach({I, 0, L, S});
   } while (true);
 }
 
@@ -264,33 +258,28 @@ std::set<Residual::Node> Residual::Explorer::live() const {
   std::map<Node, std::vector<const Node *>> Back;
   for (const auto &[From, To] : Graph)
     Back[To].push_back(&From);
-  std::vector<Node> Pending;
   std::set<Node> Found;
-  for (const Node &N : Cutting)
-    if (Found.insert(N).second)
-      Pending.push_back(N);
-  while (!Pending.empty()) {
-    Node N = Pending.back();
+  for (std::vector<Node> Pending = Cutting; !Pending.empty();) {
+    const Node N = Pending.back();
     Pending.pop_back();
-    for (const Node *From : Back[N])
-      if (Found.insert(*From).second)
+    if (Found.insert(N).second)
+      for (const Node *From : Back[N])
         Pending.push_back(*From);
   }
   std::set<Node> All;
   for (Node N : Found) {
     // If the automaton state is kept in a variable, nodes cannot be
     // distinguished by the state in which their function was entered.
-    N.Entry = P.Opts.Dynamic ? 0 : N.Entry;
+    N.Entry = P.isGhost() ? 0 : N.Entry;
     All.insert(N);
   }
   return All;
 }
 
 Residual::Residual(UnitCFAs &Unit, ProgramSteps &Steps, ConditionRun &Run,
-                   Options Opts)
-    : Unit(Unit), Steps(Steps), Opts(Opts), States(Run),
-      Folds(Unit, States, Opts.Folding, Opts.Bound),
-      Functions(Unit.Functions.size()) {
+                   ReducerKind Kind, unsigned Bound)
+    : Unit(Unit), Steps(Steps), Kind(Kind), States(Run),
+      Folds(Unit, States, Kind, Bound), Functions(Unit.Functions.size()) {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
     IsPlace.emplace_back(C.Locations.size());
@@ -348,7 +337,7 @@ void Residual::forEachEdge(
   // state S.
   const auto ReturnsOf = [&](const CallExpr *Call, State S) -> std::set<State> {
     const CallEffects To = callEffectsOf(Unit, Call);
-    if (To.CallsBack && !Opts.Dynamic)
+    if (To.CallsBack && !isGhost())
       return {0};
     std::set<State> All = To.CallsBack ? externalExits(S) : std::set<State>();
     if (To.PassesThrough)
@@ -368,64 +357,45 @@ void Residual::forEachEdge(
             if (isNeverTaken(E, Unit.Context))
               continue;
             State To = after(S, I, Id);
-            if (To == Cut) {
+            if (To == Cut)
               Visit(I, Entry, L, S, Id, E.To, Cut);
-              continue;
-            }
-            if (E.Op.K != Operation::Kind::Call) {
+            else if (E.Op.K != Operation::Kind::Call)
               Visit(I, Entry, L, S, Id, E.To, afterEdge(I, Entry, Id, To));
-              continue;
-            }
-            // A call has one edge for each state in which it returns.
-            for (State Exit : ReturnsOf(cast<CallExpr>(E.Op.Node), To))
-              Visit(I, Entry, L, S, Id, E.To,
-                    afterEdge(I, Entry, Id, resume(To, Exit)));
+            else
+              // A call has one edge for each state in which it returns.
+              for (State Exit : ReturnsOf(cast<CallExpr>(E.Op.Node), To))
+                Visit(I, Entry, L, S, Id, E.To,
+                      afterEdge(I, Entry, Id, resume(To, Exit)));
           }
 }
 
 Residual::Size programSize(UnitCFAs &Unit) {
   Residual::Size Program;
-  std::vector<bool> Seen(Unit.Functions.size());
-  std::vector<unsigned> Pending;
-  auto Enter = [&](unsigned I) {
-    if (!Seen[I])
-      Pending.push_back(I);
-    Seen[I] = true;
+  llvm::SetVector<unsigned> Entered;
+  const auto EnterFromOutside = [&] {
+    for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+      if (Unit.calls().isEnteredFromOutside(I))
+        Entered.insert(I);
   };
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
-    if (Unit.Functions[I].Decl->isMain() ||
-        (!Unit.calls().hasMain() && Unit.calls().isEnteredFromOutside(I)))
-      Enter(I);
-  while (!Pending.empty()) {
-    unsigned I = Pending.back();
-    Pending.pop_back();
-    const CFA &C = Unit.get(I);
-    std::vector<LocationId> Here = {C.Entry};
-    llvm::BitVector Reached(C.Locations.size());
-    Reached.set(C.Entry);
-    while (!Here.empty()) {
-      LocationId L = Here.back();
-      Here.pop_back();
-      ++Program.Locations;
-      for (EdgeId Id : C.Locations[L].Out) {
-        const Edge &E = C.Edges[Id];
-        if (isNeverTaken(E, Unit.Context))
-          continue;
-        ++Program.Edges;
-        if (E.Op.K == Operation::Kind::Call) {
-          CallEffects To = callEffectsOf(Unit, cast<CallExpr>(E.Op.Node));
-          for (unsigned Callee : To.Defined)
-            Enter(Callee);
-          if (To.CallsBack)
-            for (unsigned J = 0; J < Unit.Functions.size(); ++J)
-              if (Unit.calls().isEnteredFromOutside(J))
-                Enter(J);
-        }
-        if (!Reached.test(E.To)) {
-          Reached.set(E.To);
-          Here.push_back(E.To);
-        }
-      }
+    if (Unit.Functions[I].Decl->isMain())
+      Entered.insert(I);
+  if (!Unit.calls().hasMain())
+    EnterFromOutside();
+  for (size_t Next = 0; Next < Entered.size(); ++Next) {
+    const CFA &C = Unit.get(Entered[Next]);
+    const llvm::BitVector Reached = reachableLocations(C, &Unit.Context);
+    Program.Locations += Reached.count();
+    for (const Edge &E : C.Edges) {
+      if (!Reached[E.From] || isNeverTaken(E, Unit.Context))
+        continue;
+      ++Program.Edges;
+      if (E.Op.K != Operation::Kind::Call)
+        continue;
+      const CallEffects To = callEffectsOf(Unit, cast<CallExpr>(E.Op.Node));
+      Entered.set_union(To.Defined);
+      if (To.CallsBack)
+        EnterFromOutside();
     }
   }
   return Program;

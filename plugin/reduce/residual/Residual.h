@@ -23,6 +23,7 @@
 
 #include "product/CallTargets.h"
 #include "reduce/condition/Steps.h"
+#include "support/options/Options.h"
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseSet.h"
 #include <map>
@@ -41,10 +42,9 @@ public:
   ConditionRun(const Condition &C, ProgramSteps &Steps);
 
   Id initial() const { return Initial; }
-  /// Sets \p Into to the determinized automaton state that is reached from
-  /// \p From by the steps of \p Edge. If the state cannot be determined
-  /// uniquely, \p Into receives all candidates.
-  void after(Id From, const EdgeSteps &Edge, llvm::SmallVectorImpl<Id> &Into);
+  /// Returns the determinized automaton state that is reached from \p From by
+  /// the steps of \p Edge, or all candidates if it cannot be determined uniquely.
+  llvm::SmallVector<Id, 2> after(Id From, const EdgeSteps &Edge);
   unsigned size() const { return Sets.size(); }
   /// Returns the names of the automaton states that make up the determinized
   /// state \p State.
@@ -87,14 +87,14 @@ private:
   /// step \p S. Returns true if the automaton accepts, which means that the
   /// path is already verified.
   bool step(const Member &M, const Step &S, const EdgeSteps &In, Set &Into);
-  Id after(Id From, const EdgeSteps &Edge);
+  Id step(Id From, const Step &S, const EdgeSteps &In);
+  /// Returns the value of CPAchecker's branch counter after \p T.
+  unsigned countAfter(const ConditionTransition &T, unsigned Count) const;
 
   // The members below run automata that CPAchecker generated for a whole
   // program (ContractedRun.cpp). Their state sets have only one element.
   static constexpr Id None = ~0u - 1; ///< No transition matched.
-  void runContracted(Id From, const EdgeSteps &Edge,
-                     llvm::SmallVectorImpl<Id> &Into);
-  void move(const Member &M, const Step &S, const EdgeSteps &In,
+  void move(Id From, const Step &S, const EdgeSteps &In,
             llvm::SmallVectorImpl<Id> &Into);
   Id take(const ConditionTransition &T, Member M);
   Id choose(const Member &M,
@@ -103,30 +103,12 @@ private:
   Id branch(const Member &M, const Step &S);
   void range(const Member &M, const Step &S, llvm::SmallVectorImpl<Id> &Into);
   Id resolveIndirectCall(Member M, const clang::FunctionDecl *Callee);
-  bool passes(const Member &M, const CPAcheckerCFA::EnclosingText *In) const;
-  /// The state set from which the current program step is being taken.
-  Id Moving = Residual;
 
   const Condition &C;
   ProgramSteps &Steps;
   std::vector<Set> Sets;
   std::map<Set, Id> Index;
   Id Initial = Residual;
-};
-
-/// Selects which automaton states are merged (folded) to make the residual
-/// program smaller.
-enum class Fold {
-  None,
-  Location, ///< Merge all states at the same location.
-  Loops,    ///< Merge all states at the same loop head.
-  /// At each loop head, keep the first Options::Bound states separate and merge
-  /// all others.
-  Bound,
-  /// At each loop head, merge the states of paths that entered the loop in the
-  /// same state.
-  Context,
-  ExceptLoops, ///< Merge all states at the same location, except inside loops.
 };
 
 /// Assigns numbers to the states of the residual program. Each such state is a
@@ -138,7 +120,7 @@ public:
   static constexpr State Cut = ~0u;
   /// A sorted set of determinized automaton states.
   using Members = std::vector<ConditionRun::Id>;
-  /// For Fold::Context: the head of each enclosing loop, paired with the state
+  /// For ReducerKind::FoldContext: the head of each enclosing loop, paired with the state
   /// in which the path entered that loop.
   using Context = std::vector<std::pair<LocationId, State>>;
 
@@ -158,12 +140,13 @@ private:
   std::map<std::pair<Members, Context>, State> Index;
 };
 
-/// Merges the states that reach the same location, as selected by a Fold.
+/// Merges the states that reach the same location, as the reducer requires.
 class Folder {
 public:
   using State = MergedStates::State;
 
-  Folder(UnitCFAs &Unit, MergedStates &States, Fold Folding, unsigned Bound);
+  Folder(UnitCFAs &Unit, MergedStates &States, ReducerKind Kind,
+         unsigned Bound);
 
   /// Merges the state \p S with the states that reached location \p L earlier,
   /// if the folding strategy requires it, and returns the result. \p I is the
@@ -191,7 +174,7 @@ private:
 
   UnitCFAs &Unit;
   MergedStates &States;
-  const Fold Folding;
+  const ReducerKind Kind;
   const unsigned Bound;
   std::map<std::tuple<unsigned, State, LocationId>, MergePoint> MergePoints;
   bool Grown = false;
@@ -216,17 +199,12 @@ public:
   using State = MergedStates::State;
   static constexpr State Cut = MergedStates::Cut;
 
-  struct Options {
-    Fold Folding = Fold::None;
-    unsigned Bound = 2;
-    /// If true, the output keeps the automaton state in a variable at run time,
-    /// so the state survives callbacks from external code. Otherwise callbacks
-    /// run in the residual state, in which no path is removed.
-    bool Dynamic = false;
-  };
-
+  /// \p Bound is for ReducerKind::FoldBound. With ReducerKind::Ghost, the output
+  /// keeps the automaton state in a variable at run time, so the state survives
+  /// callbacks from external code. Otherwise callbacks run in the residual
+  /// state, in which no path is removed.
   Residual(UnitCFAs &Unit, ProgramSteps &Steps, ConditionRun &Run,
-           Options Opts);
+           ReducerKind Kind, unsigned Bound = 2);
 
   /// Returns the initial state, or Cut if all paths are already verified.
   State initial() const { return Initial; }
@@ -257,7 +235,7 @@ public:
   /// expression, \p S is unchanged.
   State at(unsigned I, State Entry, LocationId L, State S);
   /// Like at(), for the target location of the edge \p E. With
-  /// Options::Dynamic, returns \p S unchanged.
+  /// ReducerKind::Ghost, returns \p S unchanged.
   State afterEdge(unsigned I, State Entry, EdgeId E, State S);
   /// Returns the automaton state in which the function with index \p I starts
   /// if it is called in the state \p S. The result selects the copy of the
@@ -270,7 +248,7 @@ public:
   /// return if it is entered in the state \p Entry.
   const std::set<State> &exits(unsigned I, State Entry) const;
   /// Returns the states in which external code may return, after any sequence
-  /// of callbacks. Requires Options::Dynamic, and that the product has a call
+  /// of callbacks. Requires ReducerKind::Ghost, and that the product has a call
   /// in the state \p Entry that may call back.
   const std::set<State> &externalExits(State Entry) const {
     return ExternalExits.at(Entry);
@@ -284,9 +262,9 @@ public:
   /// Returns true if some path from location \p L of the function with index
   /// \p I, in the automaton state \p S, is cut off as already verified.
   /// \p Entry is the state in which the function was entered; it is ignored
-  /// with Options::Dynamic.
+  /// with ReducerKind::Ghost.
   bool isLive(unsigned I, LocationId L, State S, State Entry = 0) const {
-    return !Live || Live->count({I, Opts.Dynamic ? 0 : Entry, L, S});
+    return !Live || Live->count({I, isGhost() ? 0 : Entry, L, S});
   }
 
   std::string describe(State S) const { return States.describe(S); }
@@ -315,9 +293,11 @@ private:
     }
   };
 
+  bool isGhost() const { return Kind == ReducerKind::Ghost; }
+
   UnitCFAs &Unit;
   ProgramSteps &Steps;
-  const Options Opts;
+  const ReducerKind Kind;
   MergedStates States;
   Folder Folds;
   State Initial = 0;

@@ -13,7 +13,8 @@ namespace {
 
 /// Returns the size of a loop's residual program. The condition covers the
 /// executions that leave the loop after fewer than \p Verified iterations.
-Residual::Size residualSize(unsigned Verified, Fold Folding = Fold::None) {
+Residual::Size residualSize(unsigned Verified,
+                            ReducerKind Kind = ReducerKind::Product) {
   std::string Text = "CONDITION AUTOMATON Test\nINITIAL STATE S0;\n";
   for (unsigned I = 0; I < Verified; ++I)
     Text +=
@@ -31,7 +32,7 @@ Residual::Size residualSize(unsigned Verified, Fold Folding = Fold::None) {
              Ranges RangeOf(Tokens);
              ProgramSteps Steps(Unit, Tokens, RangeOf, C.get());
              ConditionRun Run(*C, Steps);
-             Size = Residual(Unit, Steps, Run, {Folding}).size();
+             Size = Residual(Unit, Steps, Run, Kind).size();
            });
   return Size;
 }
@@ -48,8 +49,8 @@ TEST(ResidualProgram, GrowsLinearlyWithTheUnrollings) {
 
 TEST(ResidualProgram, FoldingLimitsTheUnrollings) {
   // The merged state includes the last verified iteration, so it lasts for one.
-  EXPECT_EQ(residualSize(5, Fold::Bound).Cuts, 3u);
-  EXPECT_EQ(residualSize(5, Fold::Loops).Cuts, 1u);
+  EXPECT_EQ(residualSize(5, ReducerKind::FoldBound).Cuts, 3u);
+  EXPECT_EQ(residualSize(5, ReducerKind::FoldLoops).Cuts, 1u);
 }
 
 } // namespace
