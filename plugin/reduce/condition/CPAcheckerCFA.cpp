@@ -3,20 +3,17 @@
 
 #include "reduce/condition/CPAcheckerCFA.h"
 #include "cfa/EvaluationOrder.h"
-#include "support/Compat.h"
+#include "support/ast/Children.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace clang;
 
 namespace transver {
-namespace {
 
 /// Strips parentheses and casts from the atomic branch condition \p Atom, so
 /// that TransVer's CFA and this model of CPAchecker's CFA use the same key for
 /// it.
-const Expr *keyOf(const Expr *Atom) { return Atom->IgnoreParenCasts(); }
-
-} // namespace
+static const Expr *keyOf(const Expr *Atom) { return Atom->IgnoreParenCasts(); }
 
 bool canBranch(const Stmt *S) {
   if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
@@ -66,15 +63,12 @@ bool CPAcheckerCFA::getOutcomes(const Expr *Atom, bool Truth,
 //===----------------------------------------------------------------------===//
 
 CPAcheckerCFA::Root *CPAcheckerCFA::addRoot(const Expr *E) {
-  Roots.emplace_back();
-  Root &R = Roots.back();
-  std::vector<std::string> Spellings;
-  GetSpellings(E, Spellings);
+  Root &R = Roots.emplace_back();
   auto Add = [&](Ids &To, llvm::StringRef Text) {
     if (unsigned Id = Texts.find(Text))
       To.push_back(Id);
   };
-  for (const std::string &Text : Spellings) {
+  for (const std::string &Text : GetSpellings(E)) {
     Add(R.Holds, Text);
     Add(R.Fails, "!(" + Text + ")");
     // CPAchecker removes a negation by dropping the first two characters and
@@ -88,13 +82,9 @@ CPAcheckerCFA::Root *CPAcheckerCFA::addRoot(const Expr *E) {
 const CPAcheckerCFA::EnclosingText *
 CPAcheckerCFA::enclosingText(const Stmt *Text, const EnclosingText *Outer,
                              bool IsPrinted) {
-  TextStorage.emplace_back();
-  EnclosingText &New = TextStorage.back();
-  New.Outer = Outer;
-  New.IsPrinted = IsPrinted;
-  std::vector<std::string> Spellings;
-  GetSpellings(Text, Spellings);
-  for (const std::string &Spelling : Spellings)
+  EnclosingText &New =
+      TextStorage.emplace_back(EnclosingText{{}, Outer, IsPrinted});
+  for (const std::string &Spelling : GetSpellings(Text))
     if (unsigned Id = Texts.find(Spelling))
       New.Text.push_back(Id);
   return &New;
@@ -136,6 +126,16 @@ void CPAcheckerCFA::visitCondition(const Expr *E, const Root *R,
   visitTested(E, {L, true}, {L, false}, In);
 }
 
+/// Visits \p E, the first operand of `E ?: x`.
+void CPAcheckerCFA::visitCommon(const Expr *E, Next IfTrue,
+                                const EnclosingText *In) {
+  visitValue(E, In);
+  Root *R = addRoot(E);
+  R->Then[1] = IfTrue;
+  Leaves.push_back({R, false, {true, true}});
+  Atoms[keyOf(E)] = {{&Leaves.back(), true}, {&Leaves.back(), false}};
+}
+
 /// Visits \p E, whose value CPAchecker computes and then tests, taking the
 /// branch outcome \p IfTrue or \p IfFalse. TransVer's CFA instead branches
 /// directly on the atomic conditions in \p E.
@@ -161,21 +161,14 @@ void CPAcheckerCFA::visitTested(const Expr *E, Next IfTrue, Next IfFalse,
   if (const auto *C = dyn_cast<ConditionalOperator>(E)) {
     visitWholeCondition(C->getCond(), {}, {});
     visitTested(C->getTrueExpr(), IfTrue, IfFalse,
-                enclosingText(C->getTrueExpr(), In, /*IsPrinted=*/true));
-    return visitTested(
-        C->getFalseExpr(), IfTrue, IfFalse,
-        enclosingText(C->getFalseExpr(), In, /*IsPrinted=*/true));
+                printed(C->getTrueExpr(), In));
+    return visitTested(C->getFalseExpr(), IfTrue, IfFalse,
+                       printed(C->getFalseExpr(), In));
   }
   if (const auto *C = dyn_cast<BinaryConditionalOperator>(E)) {
-    visitValue(C->getCommon(), In);
-    Root *R = addRoot(C->getCommon());
-    R->Then[1] = IfTrue;
-    Leaves.push_back({R, false, {true, true}});
-    Atoms[keyOf(C->getCommon())] = {{&Leaves.back(), true},
-                                    {&Leaves.back(), false}};
-    return visitTested(
-        C->getFalseExpr(), IfTrue, IfFalse,
-        enclosingText(C->getFalseExpr(), In, /*IsPrinted=*/true));
+    visitCommon(C->getCommon(), IfTrue, In);
+    return visitTested(C->getFalseExpr(), IfTrue, IfFalse,
+                       printed(C->getFalseExpr(), In));
   }
   Atoms[keyOf(E)] = {IfTrue, IfFalse};
   if (Swapped)
@@ -205,25 +198,18 @@ void CPAcheckerCFA::visitValue(const Expr *E, const EnclosingText *In) {
   if (const auto *S = dyn_cast<StmtExpr>(E))
     return visitStatement(S->getSubStmt());
   if (const auto *Opaque = dyn_cast<OpaqueValueExpr>(E))
-    return Opaque->getSourceExpr() ? visitValue(Opaque->getSourceExpr(), In)
-                                   : void();
+    return visitValue(Opaque->getSourceExpr(), In);
   if (const auto *List = dyn_cast<InitListExpr>(E);
       List && List->getSemanticForm())
     return visitChildren(List->getSemanticForm(), In);
   if (const auto *C = dyn_cast<ConditionalOperator>(E)) {
     visitWholeCondition(C->getCond(), {}, {});
-    visitValue(C->getTrueExpr(),
-               enclosingText(C->getTrueExpr(), In, /*IsPrinted=*/true));
-    return visitValue(C->getFalseExpr(),
-                      enclosingText(C->getFalseExpr(), In, /*IsPrinted=*/true));
+    visitValue(C->getTrueExpr(), printed(C->getTrueExpr(), In));
+    return visitValue(C->getFalseExpr(), printed(C->getFalseExpr(), In));
   }
   if (const auto *C = dyn_cast<BinaryConditionalOperator>(E)) {
-    visitValue(C->getCommon(), In);
-    Leaves.push_back({addRoot(C->getCommon()), false, {true, true}});
-    Atoms[keyOf(C->getCommon())] = {{&Leaves.back(), true},
-                                    {&Leaves.back(), false}};
-    return visitValue(C->getFalseExpr(),
-                      enclosingText(C->getFalseExpr(), In, /*IsPrinted=*/true));
+    visitCommon(C->getCommon(), {}, In);
+    return visitValue(C->getFalseExpr(), printed(C->getFalseExpr(), In));
   }
   const auto *B = dyn_cast<BinaryOperator>(E);
   if (!B)
@@ -234,8 +220,7 @@ void CPAcheckerCFA::visitValue(const Expr *E, const EnclosingText *In) {
   }
   if (B->getOpcode() == BO_Comma) {
     visitValue(B->getLHS(), enclosingText(B->getLHS(), In));
-    return visitValue(B->getRHS(),
-                      enclosingText(B->getRHS(), In, /*IsPrinted=*/true));
+    return visitValue(B->getRHS(), printed(B->getRHS(), In));
   }
   // CPAchecker always evaluates the left operand first.
   bool Other =
@@ -250,7 +235,7 @@ void CPAcheckerCFA::visitStatement(const Stmt *S) {
     return;
   if (const auto *E = dyn_cast<Expr>(S))
     return visitValue(E, enclosingText(S, nullptr));
-  if (isa<ReturnStmt>(S) || isa<DeclStmt>(S) || isa<AsmStmt>(S)) {
+  if (isa<ReturnStmt, DeclStmt, AsmStmt>(S)) {
     const EnclosingText *In = enclosingText(S, nullptr);
     EnclosingTexts[S] = In;
     if (const auto *D = dyn_cast<DeclStmt>(S)) {
@@ -261,18 +246,13 @@ void CPAcheckerCFA::visitStatement(const Stmt *S) {
     }
     return visitChildren(S, In);
   }
-  if (const auto *If = dyn_cast<IfStmt>(S)) {
-    visitWholeCondition(If->getCond(), {}, {});
-    visitStatement(If->getThen());
-    return visitStatement(If->getElse());
-  }
-  if (const auto *While = dyn_cast<WhileStmt>(S)) {
-    visitWholeCondition(While->getCond(), {}, {});
-    return visitStatement(While->getBody());
-  }
-  if (const auto *Do = dyn_cast<DoStmt>(S)) {
-    visitWholeCondition(Do->getCond(), {}, {});
-    return visitStatement(Do->getBody());
+  if (isa<IfStmt, WhileStmt, DoStmt>(S)) {
+    const Expr *Cond = controllingExpression(S);
+    visitWholeCondition(Cond, {}, {});
+    for (const Stmt *Child : S->children())
+      if (Child != Cond)
+        visitStatement(Child);
+    return;
   }
   if (const auto *For = dyn_cast<ForStmt>(S)) {
     visitStatement(For->getInit());

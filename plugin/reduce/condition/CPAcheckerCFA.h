@@ -52,10 +52,10 @@ public:
     /// source, so that the edge label cannot be predicted.
     bool IsPrinted = false;
   };
-  /// A callback that appends all spellings of a statement, normalized by
-  /// canonicalText(), to a vector.
+  /// A callback that returns all spellings of a statement, normalized by
+  /// canonicalText().
   using SpellingFn =
-      llvm::function_ref<void(const clang::Stmt *, std::vector<std::string> &)>;
+      llvm::function_ref<std::vector<std::string>(const clang::Stmt *)>;
 
   CPAcheckerCFA(const clang::FunctionDecl &F, clang::ASTContext &Context,
                 const TextTable &Texts, SpellingFn GetSpellings);
@@ -103,13 +103,16 @@ private:
   void visitStatement(const clang::Stmt *S);
   void visitValue(const clang::Expr *E, const EnclosingText *In);
   void visitChildren(const clang::Stmt *S, const EnclosingText *In);
-  void note(const clang::Stmt *Node, const EnclosingText *In) {
-    EnclosingTexts[Node] = In;
-  }
   Root *addRoot(const clang::Expr *E);
   const EnclosingText *enclosingText(const clang::Stmt *Text,
                                      const EnclosingText *Outer,
                                      bool IsPrinted = false);
+  /// Returns the labels of \p Operand, which CPAchecker pretty-prints.
+  const EnclosingText *printed(const clang::Expr *Operand,
+                               const EnclosingText *In) {
+    return enclosingText(Operand, In, /*IsPrinted=*/true);
+  }
+  void visitCommon(const clang::Expr *E, Next IfTrue, const EnclosingText *In);
   void visitWholeCondition(const clang::Expr *E, Next IfTrue, Next IfFalse);
   void visitCondition(const clang::Expr *E, const Root *R,
                       const EnclosingText *In, bool IsNegated, bool TrueEnds,

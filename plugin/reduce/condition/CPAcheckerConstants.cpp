@@ -140,8 +140,8 @@ Value foldedValue(const Expr *E, const ASTContext &Context) {
       return {};
     }
   }
-  bool IsLiteral = isa<IntegerLiteral>(E) || isa<CharacterLiteral>(E) ||
-                   isa<UnaryExprOrTypeTraitExpr>(E) || isa<OffsetOfExpr>(E) ||
+  bool IsLiteral = isa<IntegerLiteral, CharacterLiteral,
+                       UnaryExprOrTypeTraitExpr, OffsetOfExpr>(E) ||
                    (isa<DeclRefExpr>(E) &&
                     isa<EnumConstantDecl>(cast<DeclRefExpr>(E)->getDecl()));
   APSInt V;

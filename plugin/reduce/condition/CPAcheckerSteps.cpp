@@ -3,8 +3,6 @@
 
 #include "product/CallTargets.h"
 #include "reduce/condition/Steps.h"
-#include "clang/Basic/SourceManager.h"
-#include "clang/Lex/Lexer.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace clang;
@@ -15,9 +13,14 @@ namespace transver {
 // Spellings
 //===----------------------------------------------------------------------===//
 
-void addSpellings(SourceRange Range, TokenRange Expanded,
-                  const TokenBuffer &Tokens, const ASTContext &Context,
-                  std::vector<std::string> &Into) {
+namespace {
+
+/// Returns the canonical spellings of a source range: after macro expansion,
+/// and as written.
+std::vector<std::string> spellingsOf(SourceRange Range, TokenRange Expanded,
+                                     const TokenBuffer &Tokens,
+                                     const ASTContext &Context) {
+  std::vector<std::string> Into;
   auto Add = [&](llvm::StringRef Text) {
     std::string Canonical = canonicalText(Text);
     // CPAchecker drops backquotes.
@@ -28,19 +31,16 @@ void addSpellings(SourceRange Range, TokenRange Expanded,
   };
   if (!Expanded.empty())
     Add(Tokens.text(Expanded));
-  const SourceManager &SM = Context.getSourceManager();
   if (Range.isValid())
-    Add(clang::Lexer::getSourceText(SM.getExpansionRange(Range), SM,
-                                    Context.getLangOpts()));
+    Add(writtenText(Range, Context));
+  return Into;
 }
-
-namespace {
 
 /// Visits the declarations in \p S of functions and of variables with static
 /// storage duration.
 void forEachStaticDeclaration(const Stmt *S,
                               llvm::function_ref<void(const DeclStmt *)> Add) {
-  if (!S || isa<SwitchCase>(S) ? false : isa<UnaryExprOrTypeTraitExpr>(S))
+  if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
     return;
   if (const auto *D = dyn_cast<DeclStmt>(S))
     if (llvm::any_of(D->decls(), [](const Decl *One) {
@@ -49,8 +49,7 @@ void forEachStaticDeclaration(const Stmt *S,
         }))
       Add(D);
   for (const Stmt *Child : S->children())
-    if (Child)
-      forEachStaticDeclaration(Child, Add);
+    forEachStaticDeclaration(Child, Add);
 }
 
 } // namespace
@@ -64,11 +63,9 @@ llvm::StringSet<> staticDeclarations(ASTContext &Context,
       ++R.Begin;
     if (R.empty())
       return;
-    std::vector<std::string> Texts;
-    addSpellings(
-        {Tokens[R.Begin].getLocation(), Tokens[R.End - 1].getLocation()}, R,
-        Tokens, Context, Texts);
-    for (const std::string &Text : Texts)
+    for (const std::string &Text : spellingsOf(
+             {Tokens[R.Begin].getLocation(), Tokens[R.End - 1].getLocation()},
+             R, Tokens, Context))
       Result.insert(Text);
   };
   llvm::DenseSet<TokenIndex> Bodies;
@@ -148,8 +145,8 @@ ProgramSteps::getCPAcheckerInfo(const FunctionDecl &Function) {
   std::unique_ptr<CPAcheckerInfo> &Known = CPAcheckerInfos[F];
   if (Known)
     return *Known;
-  auto GetSpellings = [&](const Stmt *S, std::vector<std::string> &Into) {
-    addSpellings(S->getSourceRange(), RangeOf.of(S), Tokens, Context, Into);
+  auto GetSpellings = [&](const Stmt *S) {
+    return spellingsOf(S->getSourceRange(), RangeOf.of(S), Tokens, Context);
   };
   Known = std::make_unique<CPAcheckerInfo>(
       CPAcheckerInfo{CPAcheckerCFA(*F, Context, *Texts, GetSpellings), {}});
@@ -177,37 +174,23 @@ void ProgramSteps::addCPAcheckerSwitch(const CFA &C, const Edge &E,
   const Expr *Switched = cast<SwitchStmt>(E.Op.Node)->getCond();
   if (foldedValue(Switched, Context))
     return;
-  for (EdgeId Id : C.Locations[E.From].Out) {
-    const Edge &Other = C.Edges[Id];
-    const auto *Case = dyn_cast_or_null<CaseStmt>(Other.Op.Case);
-    bool IsChosen = Other.Op.Case == E.Op.Case;
-    if (Other.Op.Node != E.Op.Node || !Case)
-      continue; // The default label has no comparison.
-    Step S;
-    S.IsBranch = true;
-    S.Edges.push_back(&E);
-    S.IsEqual = IsChosen;
+  for (const CaseStmt *Case : comparedCases(C, E)) {
+    Step &S = Into.Steps.emplace_back(E, /*IsBranch=*/true);
+    S.IsEqual = Case == E.Op.Case;
     S.M = Step::Move::Equals;
-    S.Value = valueText(Case->getLHS()->EvaluateKnownConstInt(Context));
+    S.Value = valueText(Case->getLHS(), Context);
     if (const Expr *Last = Case->getRHS()) {
-      S.M = IsChosen ? Step::Move::InRange : Step::Move::OutOfRange;
-      S.Last = valueText(Last->EvaluateKnownConstInt(Context));
+      S.M = S.IsEqual ? Step::Move::InRange : Step::Move::OutOfRange;
+      S.Last = valueText(Last, Context);
     }
-    Into.Steps.push_back(std::move(S));
-    if (IsChosen)
-      return;
   }
 }
 
 EdgeSteps ProgramSteps::makeCPAcheckerSteps(const CFA &C, const Edge &E) {
-  EdgeSteps New;
-  New.E = &E;
-  New.C = &C;
+  EdgeSteps New = {&E, &C};
   const CallTargets &Calls = Unit.calls();
   auto Add = [&](Step::Move M) -> Step & {
-    New.Steps.emplace_back();
-    New.Steps.back().M = M;
-    New.Steps.back().Edges.push_back(&E);
+    New.Steps.emplace_back(E, /*IsBranch=*/M == Step::Move::Branches).M = M;
     return New.Steps.back();
   };
   auto AddText = [&](const Stmt *Node) {
@@ -242,7 +225,6 @@ EdgeSteps ProgramSteps::makeCPAcheckerSteps(const CFA &C, const Edge &E) {
       Add(Step::Move::Unknown);
     for (const CPAcheckerCFA::Outcome &One : Outcomes) {
       Step &S = Add(Step::Move::Branches);
-      S.IsBranch = true;
       S.Outcome = One;
       S.HasNoEffect = Function.WithoutEffect.count(E.Op.Node);
     }
@@ -262,13 +244,11 @@ EdgeSteps ProgramSteps::makeCPAcheckerSteps(const CFA &C, const Edge &E) {
       Add(Step::Move::Calls).IsByPointer = !F;
     break;
   }
-  case Operation::Kind::Return: {
+  case Operation::Kind::Return:
     New.After = true;
-    const auto *Call = cast<CallExpr>(E.Op.Node);
-    if (!Call->getDirectCallee())
+    if (!cast<CallExpr>(E.Op.Node)->getDirectCallee())
       Add(Step::Move::Returns);
     break;
-  }
   // CPAchecker has no separate edge for storing the result of a call.
   case Operation::Kind::Evaluate:
     if (isAssignment(E.Op.Node) && !canBranch(E.Op.Node))

@@ -73,8 +73,7 @@ static std::string print(const CExpr &E) {
   std::string Text;
   raw_string_ostream OS(Text);
   printExpr(OS, E, [](const CExpr &) { return false; });
-  OS.flush();
-  return canonicalText(Text);
+  return canonicalText(OS.str());
 }
 
 std::string canonicalExpression(StringRef Text) {
@@ -183,9 +182,9 @@ public:
       addState(A, S);
     C.Initial = A.Initial < C.States.size() ? A.Initial : ResidualState;
     if (C.IsContracted && C.Initial != ResidualState && !contract(C, Declared))
-      warning(C.States[A.Initial].Range,
-              "the condition does not begin with the declarations of this "
-              "program; no paths are removed");
+      C.warning(C.States[A.Initial].Range,
+                "the condition does not begin with the declarations of this "
+                "program; no paths are removed");
     else if (C.IsCPAchecker && C.Initial != ResidualState && !C.IsContracted)
       skipBlankEdges();
     C.finish();
@@ -204,15 +203,6 @@ private:
     return false;
   }
 
-  void error(TextRange Range, const Twine &Text) {
-    C.Parsed.Diagnostics.push_back(
-        {AutomatonDiagnostic::Level::Error, Range, Text.str(), ""});
-  }
-  void warning(TextRange Range, const Twine &Text) {
-    C.Parsed.Diagnostics.push_back(
-        {AutomatonDiagnostic::Level::Warning, Range, Text.str(), ""});
-  }
-
   /// Reads the only two variables that CPAchecker uses: a branch counter and
   /// its constant threshold.
   void readCounters(const Automaton &A) {
@@ -222,15 +212,14 @@ private:
           !StringRef(V.Init).getAsInteger(10, Value) && Value > 0)
         C.Threshold = Value;
       else if (V.Name != "branchingCount" || V.Init != "0")
-        error(V.Range,
-              "variables are not allowed in a condition, except CPAchecker's "
-              "'branchingThreshold' and 'branchingCount'");
+        C.error(V.Range,
+                "variables are not allowed in a condition, except CPAchecker's "
+                "'branchingThreshold' and 'branchingCount'");
     }
   }
 
   void addState(const Automaton &A, const State &S) {
-    C.States.emplace_back();
-    ConditionState &New = C.States.back();
+    ConditionState &New = C.States.emplace_back();
     New.Name = S.Name;
     New.Range = S.Range;
     New.UseFirst = S.UseFirst;
@@ -241,8 +230,8 @@ private:
     if (C.IsCPAchecker && S.Name == "__FALSE")
       return;
     if (S.IsTarget || S.Where != At::True)
-      error(S.Range, "a state of a condition cannot be an error state or be "
-                     "restricted to certain locations");
+      C.error(S.Range, "a state of a condition cannot be an error state or be "
+                       "restricted to certain locations");
     for (const Transition &T : S.Transitions)
       addTransition(A, New, T);
   }
@@ -261,19 +250,18 @@ private:
     New.When = T.When.get();
     New.Range = T.Range;
     if (T.To != Transition::Target::State)
-      return error(T.TargetRange,
-                   "the target of a transition in a condition must be a state");
-    New.To = T.ToState < A.States.size() ? T.ToState : ResidualState;
-    bool ToFalse = C.IsCPAchecker && New.To != ResidualState &&
-                   A.States[New.To].Name == "__FALSE";
-    if (ToFalse)
-      New.To = ResidualState;
+      return C.error(
+          T.TargetRange,
+          "the target of a transition in a condition must be a state");
+    if (T.ToState < A.States.size() &&
+        !(C.IsCPAchecker && A.States[T.ToState].Name == "__FALSE"))
+      New.To = T.ToState;
     bool ToAccepting = New.To != ResidualState &&
                        (C.IsCPAchecker ? A.States[New.To].Name == "__TRUE"
                                        : A.States[New.To].IsAccepting);
     if (S.IsAccepting && C.IsCPAchecker && !ToAccepting)
-      return error(T.TargetRange, "a transition from the accepting state "
-                                  "'__TRUE' must lead to '__TRUE'");
+      return C.error(T.TargetRange, "a transition from the accepting state "
+                                    "'__TRUE' must lead to '__TRUE'");
     for (const Action &Act : T.Actions) {
       if (Act.K == Action::Kind::Assume) {
         StringRef Text = StringRef(Act.Text).trim().rtrim(';').trim();
@@ -285,10 +273,10 @@ private:
         else if (Text == "branchingCount=branchingCount+1")
           New.Counter = ConditionTransition::Count::Increment;
         else
-          error(Act.Range, "a condition cannot execute statements");
+          C.error(Act.Range, "a condition cannot execute statements");
       } else if (Act.K != Action::Kind::Print) {
-        error(Act.Range,
-              "the only actions allowed in a condition are assumptions");
+        C.error(Act.Range,
+                "the only actions allowed in a condition are assumptions");
       }
     }
     New.IsCatchAll = C.IsCPAchecker && ToAccepting && !S.IsAccepting &&
@@ -364,19 +352,15 @@ private:
   /// Removes the remaining transitions for CPAchecker's blank (no-op) edges,
   /// and warns if that changes the condition's meaning.
   void dropBlanks(unsigned I) {
-    std::vector<ConditionTransition> Kept;
-    for (ConditionTransition &T : C.States[I].Transitions) {
-      bool Blank = T.When->K == Trigger::Kind::Text && !T.Label.IsBranch &&
-                   isBlank(T.Label.Text);
-      if (Blank && (waits(I) || !onlyListed(I)))
-        warning(
-            T.Range,
-            "this no-op edge of CPAchecker corresponds to no program step; the "
-            "transition is never taken");
-      if (!Blank)
-        Kept.push_back(std::move(T));
-    }
-    C.States[I].Transitions = std::move(Kept);
+    const bool ChangesMeaning = waits(I) || !onlyListed(I);
+    erase_if(C.States[I].Transitions, [&](const ConditionTransition &T) {
+      const bool Blank = T.When->K == Trigger::Kind::Text &&
+                         !T.Label.IsBranch && isBlank(T.Label.Text);
+      if (Blank && ChangesMeaning)
+        C.warning(T.Range, "this no-op edge of CPAchecker corresponds to no "
+                           "program step; the transition is never taken");
+      return Blank;
+    });
   }
 
   Condition &C;
@@ -385,12 +369,13 @@ private:
 
 } // namespace
 
-std::vector<bool> Condition::reaching(const std::vector<bool> &Goals) const {
-  std::vector<bool> Result = Goals;
+std::vector<bool>
+Condition::reaching(function_ref<bool(const ConditionState &)> IsGoal) const {
+  std::vector<bool> Result(States.size());
   std::vector<std::vector<unsigned>> From(States.size());
   std::vector<unsigned> Work;
   for (unsigned I = 0; I < States.size(); ++I) {
-    if (Goals[I])
+    if (IsGoal(States[I]))
       Work.push_back(I);
     // CPAchecker's default transition accepts the branch outcomes that have no
     // transition of their own, because those are infeasible. Removing only
@@ -403,11 +388,9 @@ std::vector<bool> Condition::reaching(const std::vector<bool> &Goals) const {
   while (!Work.empty()) {
     unsigned I = Work.back();
     Work.pop_back();
-    for (unsigned J : From[I])
-      if (!Result[J]) {
-        Result[J] = true;
-        Work.push_back(J);
-      }
+    if (!Result[I])
+      append_range(Work, From[I]);
+    Result[I] = true;
   }
   return Result;
 }
@@ -428,16 +411,10 @@ void Condition::finish() {
       for (unsigned I = 0; I < S.Transitions.size(); ++I)
         (*S.ByLine)[requiredLine(*S.Transitions[I].When)].push_back(I);
     }
-  std::vector<bool> Accepting, CatchAll;
-  for (const ConditionState &S : States) {
-    Accepting.push_back(S.IsAccepting);
-    CatchAll.push_back(
-        llvm::any_of(S.Transitions, [](const ConditionTransition &T) {
-          return T.IsCatchAll;
-        }));
-  }
-  CanAccept = reaching(Accepting);
-  ReachesCatchAll = reaching(CatchAll);
+  CanAccept = reaching([](const ConditionState &S) { return S.IsAccepting; });
+  ReachesCatchAll = reaching([](const ConditionState &S) {
+    return any_of(S.Transitions, [](const auto &T) { return T.IsCatchAll; });
+  });
 }
 
 std::unique_ptr<Condition> readCondition(std::unique_ptr<MemoryBuffer> Buffer,
@@ -456,20 +433,16 @@ std::unique_ptr<Condition> readCondition(std::unique_ptr<MemoryBuffer> Buffer,
   }
   if (C->Parsed.hasErrors())
     return C;
-  if (C->Parsed.Automata.size() != 1 ||
-      (C->Parsed.Automata.front().K != Automaton::Kind::Observer &&
-       C->Parsed.Automata.front().K != Automaton::Kind::Condition)) {
-    TextRange Where = C->Parsed.Automata.front().NameRange;
-    C->Parsed.Diagnostics.push_back(
-        {AutomatonDiagnostic::Level::Error, Where,
-         C->Parsed.Automata.size() != 1
-             ? "a condition file must contain exactly one automaton"
-             : "expected a CONDITION automaton or an OBSERVER automaton "
-               "generated by CPAchecker",
-         ""});
-    return C;
-  }
-  Compiler(*C, Declared).run();
+  const Automaton &A = C->Parsed.Automata.front();
+  if (C->Parsed.Automata.size() != 1)
+    C->error(A.NameRange,
+             "a condition file must contain exactly one automaton");
+  else if (A.K != Automaton::Kind::Observer &&
+           A.K != Automaton::Kind::Condition)
+    C->error(A.NameRange, "expected a CONDITION automaton or an OBSERVER "
+                          "automaton generated by CPAchecker");
+  else
+    Compiler(*C, Declared).run();
   return C;
 }
 

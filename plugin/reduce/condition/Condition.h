@@ -148,6 +148,16 @@ public:
   /// to.
   ParsedAutomata Parsed;
 
+  /// These two add a diagnostic to Parsed.
+  void error(TextRange Range, const llvm::Twine &Text) {
+    Parsed.Diagnostics.push_back(
+        {AutomatonDiagnostic::Level::Error, Range, Text.str(), ""});
+  }
+  void warning(TextRange Range, const llvm::Twine &Text) {
+    Parsed.Diagnostics.push_back(
+        {AutomatonDiagnostic::Level::Warning, Range, Text.str(), ""});
+  }
+
   /// Returns true if an accepting state is reachable from \p State.
   bool canAccept(unsigned State) const {
     return State < CanAccept.size() && CanAccept[State];
@@ -163,8 +173,9 @@ public:
   void finish();
 
 private:
-  /// Returns the states from which one of \p Goals is reachable.
-  std::vector<bool> reaching(const std::vector<bool> &Goals) const;
+  /// Returns the states from which one that satisfies \p IsGoal is reachable.
+  std::vector<bool>
+  reaching(llvm::function_ref<bool(const ConditionState &)> IsGoal) const;
   std::vector<bool> CanAccept, ReachesCatchAll;
 };
 

@@ -9,6 +9,7 @@
 #include "product/LoopOutcome.h"
 #include "product/Match.h"
 #include "support/Compat.h"
+#include "support/ast/Children.h"
 #include "clang/Basic/SourceManager.h"
 #include "clang/Lex/Lexer.h"
 #include "llvm/ADT/STLExtras.h"
@@ -45,19 +46,40 @@ bool isTruthValue(const Expr *E) {
   return U && U->getOpcode() == UO_LNot;
 }
 
-} // namespace
-
-bool isAssignment(const Stmt *S) {
-  if (isa<AsmStmt>(S))
-    return true;
-  if (const auto *B = dyn_cast<BinaryOperator>(S))
-    return B->isAssignmentOp();
-  const auto *U = dyn_cast<UnaryOperator>(S);
-  return U && U->isIncrementDecrementOp();
+/// Adds \p Text to the spellings of \p S, unless it is empty or among them.
+void addSpelling(Step &S, std::string Text, bool Outcome = true) {
+  if (!Text.empty() &&
+      llvm::none_of(S.Texts, [&](const auto &T) { return T.first == Text; }))
+    S.Texts.push_back({std::move(Text), Outcome});
 }
 
-std::string valueText(const llvm::APSInt &Value) {
-  return llvm::toString(Value, 10);
+} // namespace
+
+bool isAssignment(const Stmt *S) { return isa<AsmStmt>(S) || targetOf(S); }
+
+llvm::SmallVector<const CaseStmt *> comparedCases(const CFA &C, const Edge &E) {
+  llvm::SmallVector<const CaseStmt *> Cases;
+  // The outgoing edges of the switch are in source order. The default label has
+  // no comparison.
+  for (EdgeId Id : C.Locations[E.From].Out) {
+    const Operation &Other = C.Edges[Id].Op;
+    if (Other.Node != E.Op.Node || !isa_and_nonnull<CaseStmt>(Other.Case))
+      continue;
+    Cases.push_back(cast<CaseStmt>(Other.Case));
+    if (Other.Case == E.Op.Case)
+      break;
+  }
+  return Cases;
+}
+
+std::string valueText(const Expr *Bound, const ASTContext &Context) {
+  return llvm::toString(Bound->EvaluateKnownConstInt(Context), 10);
+}
+
+StringRef writtenText(SourceRange Range, const ASTContext &Context) {
+  const SourceManager &SM = Context.getSourceManager();
+  return clang::Lexer::getSourceText(SM.getExpansionRange(Range), SM,
+                                     Context.getLangOpts());
 }
 
 //===----------------------------------------------------------------------===//
@@ -80,21 +102,11 @@ const std::vector<EdgeSteps> &ProgramSteps::getSteps(const CFA &C) {
   return *Steps;
 }
 
-std::string ProgramSteps::source(const Stmt *S, bool WithEnd) const {
-  TokenRange R = WithEnd ? RangeOf.ofStatement(S) : RangeOf.of(S);
-  return R.empty() ? std::string() : canonicalText(Tokens.text(R));
-}
-
 /// Adds to the step \p S the source spellings that a transition may quote to
 /// match the edge \p E: the operation as Clang prints it, and the enclosing
 /// statement both after macro expansion and as written.
 void ProgramSteps::addTexts(const Edge &E, Step &S) const {
-  auto Add = [&](std::string Text) {
-    Text = canonicalText(Text);
-    if (!Text.empty() &&
-        llvm::none_of(S.Texts, [&](const auto &T) { return T.first == Text; }))
-      S.Texts.push_back({std::move(Text), true});
-  };
+  auto Add = [&](StringRef Text) { addSpelling(S, canonicalText(Text)); };
   Add(EdgeText(Context).of(E));
   const Stmt *Whole = E.Statement;
   // For an expression in a `for` header, use that clause rather than the whole
@@ -111,31 +123,21 @@ void ProgramSteps::addTexts(const Edge &E, Step &S) const {
             : Contains(For->getInc()) ? For->getInc()
                                       : nullptr;
   }
-  if (!Whole || isa<IfStmt>(Whole) || isa<WhileStmt>(Whole) ||
-      isa<DoStmt>(Whole) || isa<SwitchStmt>(Whole) || isa<CompoundStmt>(Whole))
+  if (!Whole || isa<IfStmt, WhileStmt, DoStmt, SwitchStmt, CompoundStmt>(Whole))
     return;
-  Add(source(Whole, true));
-  const SourceManager &SM = Context.getSourceManager();
-  Add(clang::Lexer::getSourceText(SM.getExpansionRange(Whole->getSourceRange()),
-                                  SM, Context.getLangOpts())
-          .str());
+  Add(canonicalText(source(RangeOf.ofStatement(Whole))));
+  Add(writtenText(Whole->getSourceRange(), Context));
 }
 
 void ProgramSteps::addBranchTexts(const Expr *Atom, bool Truth, Step &S) const {
-  auto Add = [&](std::string Text, bool Outcome) {
-    if (!Text.empty() &&
-        llvm::none_of(S.Texts, [&](const auto &T) { return T.first == Text; }))
-      S.Texts.push_back({std::move(Text), Outcome});
-  };
   const Expr *Plain = Atom->IgnoreParenImpCasts();
   auto AddAll = [&](StringRef Text) {
-    std::string Canonical = canonicalExpression(Text);
-    Add(Canonical, Truth);
+    addSpelling(S, canonicalExpression(Text), Truth);
     if (isTruthValue(Plain))
       return;
     // CPAchecker labels `if (x)` with `[!(x == 0)]`.
-    Add(canonicalExpression(("(" + Text + ") == 0").str()), !Truth);
-    Add(canonicalExpression(("(" + Text + ") != 0").str()), Truth);
+    addSpelling(S, canonicalExpression(("(" + Text + ") == 0").str()), !Truth);
+    addSpelling(S, canonicalExpression(("(" + Text + ") != 0").str()), Truth);
   };
   TokenRange R = RangeOf.of(Plain);
   if (!R.empty())
@@ -143,11 +145,8 @@ void ProgramSteps::addBranchTexts(const Expr *Atom, bool Truth, Step &S) const {
   std::string Printed;
   llvm::raw_string_ostream OS(Printed);
   Plain->printPretty(OS, nullptr, Context.getPrintingPolicy());
-  OS.flush();
-  AddAll(Printed);
-  const SourceManager &SM = Context.getSourceManager();
-  StringRef Written = clang::Lexer::getSourceText(
-      SM.getExpansionRange(Plain->getSourceRange()), SM, Context.getLangOpts());
+  AddAll(OS.str());
+  StringRef Written = writtenText(Plain->getSourceRange(), Context);
   if (!Written.empty())
     AddAll(Written);
 }
@@ -158,78 +157,40 @@ void ProgramSteps::addBranchTexts(const Expr *Atom, bool Truth, Step &S) const {
 /// is the only step.
 void ProgramSteps::addSwitch(const CFA &C, const Edge &E,
                              EdgeSteps &Into) const {
-  const auto *Switch = cast<SwitchStmt>(E.Op.Node);
-  const Expr *Value = Switch->getCond()->IgnoreParenImpCasts();
-  TokenRange R = RangeOf.of(Value);
-  std::string Operand = R.empty() ? std::string() : Tokens.text(R);
-  auto AddCompare = [&](const CaseStmt *Case, bool Taken) {
-    auto One = [&](const Expr *Bound, const char *Operator, bool Outcome) {
-      Step S;
-      S.IsBranch = true;
-      S.Edges.push_back(&E);
-      TokenRange Label = RangeOf.of(Bound);
-      auto Add = [&](const std::string &Right) {
-        std::string Text = canonicalExpression("(" + Operand + ") " + Operator +
-                                               " (" + Right + ")");
-        if (llvm::none_of(S.Texts,
-                          [&](const auto &T) { return T.first == Text; }))
-          S.Texts.push_back({Text, Outcome});
-      };
-      if (!Label.empty())
-        Add(Tokens.text(Label));
-      Add(valueText(Bound->EvaluateKnownConstInt(Context)));
-      Into.Steps.push_back(std::move(S));
-    };
-    if (!Case->getRHS())
-      return One(Case->getLHS(), "==", Taken);
-    // A GNU case range consists of two comparisons. If the case is not
-    // selected, it is unknown which of them failed, so no step is added.
-    if (Taken) {
-      One(Case->getLHS(), ">=", true);
-      One(Case->getRHS(), "<=", true);
-    }
-  };
   if (!ForCPAchecker) {
-    Step S;
-    S.IsBranch = true;
-    S.Edges.push_back(&E);
-    S.Texts.push_back({"default", true});
-    if (const auto *Case = dyn_cast_or_null<CaseStmt>(E.Op.Case)) {
-      S.Texts.clear();
-      S.Texts.push_back(
-          {canonicalText("case " + source(Case->getLHS(), false)), true});
-      S.Texts.push_back(
-          {"case " + valueText(Case->getLHS()->EvaluateKnownConstInt(Context)),
-           true});
-    }
-    Into.Steps.push_back(std::move(S));
-    return;
+    Step &S = Into.Steps.emplace_back(E, /*IsBranch=*/true);
+    const auto *Case = dyn_cast_or_null<CaseStmt>(E.Op.Case);
+    if (!Case)
+      return addSpelling(S, "default");
+    addSpelling(S, canonicalText("case " + source(RangeOf.of(Case->getLHS()))));
+    return addSpelling(S, "case " + valueText(Case->getLHS(), Context));
   }
-  // Add a comparison for each case label up to the selected one. The outgoing
-  // edges of the switch are in source order.
-  for (EdgeId Id : C.Locations[E.From].Out) {
-    const Edge &Other = C.Edges[Id];
-    const auto *Case = dyn_cast_or_null<CaseStmt>(Other.Op.Case);
-    if (Other.Op.Node != E.Op.Node)
-      continue;
-    if (Other.Op.Case == E.Op.Case) {
-      if (Case) {
-        AddCompare(Case, true);
-        return;
-      }
-      continue; // The default label has no comparison.
+  const Expr *Value = cast<SwitchStmt>(E.Op.Node)->getCond();
+  const std::string Operand = source(RangeOf.of(Value->IgnoreParenImpCasts()));
+  auto Compare = [&](const char *Operator, const Expr *Bound, bool Outcome) {
+    Step &S = Into.Steps.emplace_back(E, /*IsBranch=*/true);
+    for (const std::string &Right :
+         {source(RangeOf.of(Bound)), valueText(Bound, Context)})
+      if (!Right.empty())
+        addSpelling(S,
+                    canonicalExpression("(" + Operand + ") " + Operator + " (" +
+                                        Right + ")"),
+                    Outcome);
+  };
+  for (const CaseStmt *Case : comparedCases(C, E))
+    if (!Case->getRHS()) {
+      Compare("==", Case->getLHS(), Case == E.Op.Case);
+    } else if (Case == E.Op.Case) {
+      // A GNU case range consists of two comparisons. If the case is not
+      // selected, it is unknown which of them failed, so no step is added.
+      Compare(">=", Case->getLHS(), true);
+      Compare("<=", Case->getRHS(), true);
     }
-    if (Case)
-      AddCompare(Case, false);
-  }
 }
 
 EdgeSteps ProgramSteps::make(const CFA &C, const Edge &E) {
-  EdgeSteps New;
-  New.E = &E;
-  New.C = &C;
-  Step S;
-  S.Edges.push_back(&E);
+  EdgeSteps New = {&E, &C};
+  Step S(E);
   switch (E.Op.K) {
   case Operation::Kind::Blank:
     // Attach a C label to an edge only if no other edge leaves that label.
@@ -258,15 +219,13 @@ EdgeSteps ProgramSteps::make(const CFA &C, const Edge &E) {
     addBranchTexts(Atom, E.Op.Truth, S);
     break;
   }
-  case Operation::Kind::Call: {
-    auto Store = ResultStores.find(cast<Expr>(E.Op.Node));
-    if (Store != ResultStores.end()) {
-      S.Edges.push_back(Store->second);
-      addTexts(*Store->second, S);
+  case Operation::Kind::Call:
+    if (const Edge *Store = ResultStores.lookup(cast<Expr>(E.Op.Node))) {
+      S.Edges.push_back(Store);
+      addTexts(*Store, S);
     }
     addTexts(E, S);
     break;
-  }
   case Operation::Kind::Return: {
     S.IsOptional = true;
     New.After = true;
@@ -278,19 +237,14 @@ EdgeSteps ProgramSteps::make(const CFA &C, const Edge &E) {
     break;
   }
   case Operation::Kind::Evaluate:
-  case Operation::Kind::Declare: {
+  case Operation::Kind::Declare:
     if (E.Op.K == Operation::Kind::Evaluate && !isAssignment(E.Op.Node))
       return New;
-    const Expr *Value = assignedValue(E);
-    if (Value) {
-      auto Store =
-          ResultStores.find(dyn_cast<CallExpr>(Value->IgnoreParenImpCasts()));
-      if (Store != ResultStores.end() && Store->second == &E)
-        return New; // The assignment belongs to the step of the call.
-    }
+    if (const Expr *Value = assignedValue(E);
+        Value && ResultStores.lookup(Value->IgnoreParenImpCasts()) == &E)
+      return New; // The assignment belongs to the step of the call.
     addTexts(E, S);
     break;
-  }
   case Operation::Kind::FunctionReturn:
     if (!E.Op.Node)
       return New; // An implicit return is not a step.
@@ -335,7 +289,7 @@ bool ProgramSteps::isAt(StringRef Text, const EdgeSteps &In) const {
   const StringRef Place = Named.File;
   const SourceManager &SM = Context.getSourceManager();
   auto Is = [&](SourceLocation Loc) {
-    PresumedLoc P = SM.getPresumedLoc(SM.getExpansionLoc(Loc));
+    PresumedLoc P = SM.getPresumedLoc(Loc);
     if (P.isInvalid() || P.getLine() != Named.Line ||
         (Named.Column && P.getColumn() != Named.Column))
       return false;
@@ -345,11 +299,8 @@ bool ProgramSteps::isAt(StringRef Text, const EdgeSteps &In) const {
       return true;
     StringRef Long = File.size() > Place.size() ? File : Place;
     StringRef Short = File.size() > Place.size() ? Place : File;
-    if (compat::startsWith(Short, "./"))
-      Short = Short.drop_front(2);
-    return Long.size() > Short.size() &&
-           Long.substr(Long.size() - Short.size()) == Short &&
-           Long[Long.size() - Short.size() - 1] == '/';
+    Short.consume_front("./");
+    return Long.consume_back(Short) && compat::endsWith(Long, "/");
   };
   bool Found = false;
   forEachPlace(In, [&](SourceLocation Loc) { Found = Found || Is(Loc); });
@@ -359,8 +310,7 @@ bool ProgramSteps::isAt(StringRef Text, const EdgeSteps &In) const {
 PresumedLoc placeOfStep(const EdgeSteps &In) {
   const Operation &Op = In.E->Op;
   const SourceManager &SM = In.C->Function->getASTContext().getSourceManager();
-  return SM.getPresumedLoc(
-      SM.getExpansionLoc(Op.Case ? Op.Case->getBeginLoc() : placeOf(Op)));
+  return SM.getPresumedLoc(Op.Case ? Op.Case->getBeginLoc() : placeOf(Op));
 }
 
 std::string triggerOf(const EdgeSteps &In) {
@@ -429,21 +379,17 @@ bool ProgramSteps::holds(const Trigger &T, const Step &S,
       T.K != Kind::Regex && T.K != Kind::And && T.K != Kind::Or)
     return false;
   bool IsEntry = E.Op.K == Operation::Kind::FunctionEntry;
-  auto AnyText = [&](llvm::function_ref<bool(StringRef)> Test) {
-    return llvm::any_of(S.Texts,
-                        [&](const auto &Text) { return Test(Text.first); });
-  };
   switch (T.K) {
   case Kind::True:
-    // Wildcards do not match function entries, labels or returns to the caller.
-    return !S.IsOptional;
   case Kind::AnyText:
+    // Wildcards do not match function entries, labels or returns to the caller.
     return !S.IsOptional;
   case Kind::Text:
     return hasLabel(readLabel(T.Text), S, In);
   case Kind::Regex: {
     llvm::Regex R(posixRegex(T.Text));
-    return AnyText([&](StringRef Text) { return R.match(Text); });
+    return llvm::any_of(S.Texts,
+                        [&](const auto &Text) { return R.match(Text.first); });
   }
   case Kind::Pattern: {
     Bindings Bound;

@@ -30,8 +30,11 @@
 namespace transver {
 
 struct Step {
+  explicit Step(const Edge &E, bool IsBranch = false)
+      : IsBranch(IsBranch), Edges{&E} {}
+
   /// True if the step is one outcome of a branch.
-  bool IsBranch = false;
+  bool IsBranch;
   /// True if the automaton ignores this step, staying in its state, unless a
   /// transition matches the step explicitly. Set for function entries, labels
   /// and returns to the caller.
@@ -80,9 +83,9 @@ struct Step {
 
 /// The steps that a condition automaton observes when one CFA edge is taken.
 struct EdgeSteps {
-  llvm::SmallVector<Step, 1> Steps;
-  const Edge *E = nullptr;
-  const CFA *C = nullptr;
+  const Edge *E;
+  const CFA *C;
+  llvm::SmallVector<Step, 1> Steps = {};
   /// True if the automaton moves after the operation, as for a branch outcome,
   /// rather than before it.
   bool After = false;
@@ -124,7 +127,10 @@ private:
   void addTexts(const Edge &E, Step &S) const;
   void addBranchTexts(const clang::Expr *Atom, bool Truth, Step &S) const;
   void addSwitch(const CFA &C, const Edge &E, EdgeSteps &Into) const;
-  std::string source(const clang::Stmt *S, bool WithEnd) const;
+  /// Returns the text of \p R, which may be empty.
+  std::string source(TokenRange R) const {
+    return R.empty() ? "" : Tokens.text(R);
+  }
   bool hasLabel(const EdgeLabel &L, const Step &S, const EdgeSteps &In) const;
   bool holds(const Trigger &T, const Step &S, const EdgeSteps &In) const;
   bool isAt(llvm::StringRef Place, const EdgeSteps &In) const;
@@ -173,13 +179,18 @@ std::string explainUnknownOrder(UnitCFAs &Unit);
 
 /// Returns true for assignments, increments, decrements and asm statements.
 bool isAssignment(const clang::Stmt *S);
-std::string valueText(const llvm::APSInt &Value);
 
-/// Appends the canonical spellings of a source range: after macro expansion,
-/// and as written.
-void addSpellings(clang::SourceRange Range, TokenRange Expanded,
-                  const TokenBuffer &Tokens, const clang::ASTContext &Context,
-                  std::vector<std::string> &Into);
+/// Returns the case labels with which CPAchecker compares the value of a switch
+/// on the edge \p E: all in source order, up to the one that \p E selects.
+llvm::SmallVector<const clang::CaseStmt *> comparedCases(const CFA &C,
+                                                         const Edge &E);
+/// Returns the value of \p Bound, a constant in a case label.
+std::string valueText(const clang::Expr *Bound,
+                      const clang::ASTContext &Context);
+
+/// Returns the text of \p Range before macro expansion.
+llvm::StringRef writtenText(clang::SourceRange Range,
+                            const clang::ASTContext &Context);
 
 /// Returns the canonical spellings of all file-scope declarations, and of
 /// block-scope declarations of functions and static variables.

@@ -29,12 +29,9 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-struct Waypoint {
-  std::string Type, Action, Value, File;
-  unsigned Line = 0, Column = 0;
-  TextRange Range;
-  bool isFollowed() const { return Action == "follow"; }
-};
+using witness::Waypoint;
+
+bool isFollowed(const Waypoint &W) { return W.Action.Text == "follow"; }
 
 class WitnessReader {
 public:
@@ -43,67 +40,52 @@ public:
   void run() {
     const witness::File File = witness::parse(C.Source.Buffers[0]->getBuffer());
     for (const witness::Located &Error : File.SyntaxErrors)
-      error(rangeOf(Error), Error.Text);
+      C.error(rangeOf(Error), Error.Text);
     for (const witness::Located &Error : File.FormatErrors)
-      error(rangeOf(Error), Error.Text);
+      C.error(rangeOf(Error), Error.Text);
     for (const witness::Entry &Entry : File.Entries) {
       if (Entry.Type.Text != "violation_sequence") {
-        error(rangeOf(Entry.Type), "'" + Entry.Type.Text +
-                                       "' cannot be used as a condition; "
-                                       "expected 'violation_sequence'");
+        C.error(rangeOf(Entry.Type), "'" + Entry.Type.Text +
+                                         "' cannot be used as a condition; "
+                                         "expected 'violation_sequence'");
         continue;
       }
-      for (const auto &Segment : Entry.Segments) {
-        Segments.emplace_back();
-        for (const witness::Waypoint &W : Segment)
-          addWaypoint(W);
-      }
+      for (const auto &Segment : Entry.Segments)
+        for (const Waypoint &W : Segments.emplace_back(Segment))
+          check(W);
     }
     if (C.Parsed.hasErrors())
       return;
     if (Segments.empty())
-      return error({0, 0, 0}, "the witness has no violation sequence");
+      return C.error({0, 0, 0}, "the witness has no violation sequence");
     build();
   }
 
 private:
-  void error(TextRange Range, const Twine &Message) {
-    C.Parsed.Diagnostics.push_back(
-        {AutomatonDiagnostic::Level::Error, Range, Message.str(), ""});
-  }
-
-  static TextRange rangeOf(const witness::Located &Value) {
+  template <typename Text> static TextRange rangeOf(const Text &Value) {
     return {0, Value.Begin, Value.End};
   }
 
-  /// Appends the waypoint \p From to the last segment of the witness. Reports
-  /// an error if a condition automaton cannot express the waypoint.
-  void addWaypoint(const witness::Waypoint &From) {
-    Waypoint W{From.Type.Text,
-               From.Action.Text,
-               From.Constraint,
-               From.At.File,
-               From.At.Line,
-               From.At.Column,
-               {0, From.Begin, From.End}};
+  /// Reports an error if a condition automaton cannot express \p W.
+  void check(const Waypoint &W) {
     const StringRef Types[] = {"branching", "assumption", "target",
                                "function_enter", "function_return"};
-    if (!is_contained(Types, W.Type))
-      error(rangeOf(From.Type), "a waypoint of type '" + W.Type +
-                                    "' cannot be expressed in a condition");
-    if (W.Action != "follow" && W.Action != "avoid")
-      error(rangeOf(From.Action),
-            "the action '" + W.Action + "' cannot be expressed in a condition");
-    if (W.Line == 0 || W.File.empty())
-      error(W.Range, "a waypoint needs a file and a line");
-    const bool IsNumber = !W.Value.empty() && all_of(W.Value, [](char C) {
-      return isDigit(C) || C == '-';
-    });
-    if (W.Type == "branching" && W.Value != "true" && W.Value != "false" &&
-        W.Value != "default" && !IsNumber)
-      error(W.Range, "invalid branch '" + W.Value +
-                         "'; expected 'true', 'false', 'default' or a number");
-    Segments.back().push_back(std::move(W));
+    if (!is_contained(Types, W.Type.Text))
+      C.error(rangeOf(W.Type), "a waypoint of type '" + W.Type.Text +
+                                   "' cannot be expressed in a condition");
+    if (!isFollowed(W) && W.Action.Text != "avoid")
+      C.error(rangeOf(W.Action), "the action '" + W.Action.Text +
+                                     "' cannot be expressed in a condition");
+    if (W.At.Line == 0 || W.At.File.empty())
+      C.error(rangeOf(W), "a waypoint needs a file and a line");
+    const bool IsNumber =
+        !W.Constraint.empty() &&
+        all_of(W.Constraint, [](char C) { return isDigit(C) || C == '-'; });
+    if (W.Type.Text == "branching" && W.Constraint != "true" &&
+        W.Constraint != "false" && W.Constraint != "default" && !IsNumber)
+      C.error(rangeOf(W),
+              "invalid branch '" + W.Constraint +
+                  "'; expected 'true', 'false', 'default' or a number");
   }
 
   //===--------------------------------------------------------------------===//
@@ -114,15 +96,16 @@ private:
 
   static TriggerPtr leaf(Trigger::Kind K, const Waypoint &W,
                          std::string Text = "") {
-    auto T = std::make_unique<Trigger>(K, W.Range);
+    auto T = std::make_unique<Trigger>(K, rangeOf(W));
     T->Text = std::move(Text);
     return T;
   }
   static TriggerPtr at(const Waypoint &W, bool WithColumn) {
-    return leaf(
-        Trigger::Kind::Place, W,
-        W.File + ":" + std::to_string(W.Line) +
-            (WithColumn && W.Column ? ":" + std::to_string(W.Column) : ""));
+    return leaf(Trigger::Kind::Place, W,
+                W.At.File + ":" + std::to_string(W.At.Line) +
+                    (WithColumn && W.At.Column
+                         ? ":" + std::to_string(W.At.Column)
+                         : ""));
   }
   static TriggerPtr both(TriggerPtr A, TriggerPtr B) {
     auto T = std::make_unique<Trigger>(Trigger::Kind::And, A->Range);
@@ -132,25 +115,23 @@ private:
   }
   /// Returns a trigger for the outcome that a branching waypoint selects.
   static TriggerPtr outcome(const Waypoint &W) {
-    if (W.Value == "true")
+    if (W.Constraint == "true")
       return leaf(Trigger::Kind::Cond, W);
-    if (W.Value == "false")
+    if (W.Constraint == "false")
       return leaf(Trigger::Kind::NotCond, W);
     return leaf(Trigger::Kind::Text, W,
-                W.Value == "default" ? "default" : "case " + W.Value);
+                W.Constraint == "default" ? "default" : "case " + W.Constraint);
   }
 
   static void add(State &S, TriggerPtr When, unsigned To) {
-    Transition T;
+    Transition &T = S.Transitions.emplace_back();
     T.Range = When->Range;
     T.When = std::move(When);
     T.ToState = To;
-    S.Transitions.push_back(std::move(T));
   }
 
   void build() {
-    C.Parsed.Automata.emplace_back();
-    Automaton &A = C.Parsed.Automata.back();
+    Automaton &A = C.Parsed.Automata.emplace_back();
     A.K = Automaton::Kind::Condition;
     A.Name = "Witness";
     C.ProvesNothing = true;
@@ -162,52 +143,46 @@ private:
     for (size_t I = 0; I < Segments.size(); ++I) {
       const Waypoint *Follow = nullptr;
       for (const Waypoint &W : Segments[I])
-        if (W.isFollowed())
+        if (isFollowed(W))
           Follow = &W;
-      if (!Follow || Follow->Type == "target")
+      if (!Follow || Follow->Type.Text == "target")
         break; // Keep all paths from here on.
       // Skip an assumption waypoint that has the same location as the next
       // segment's waypoint, because a single program step matches both.
-      bool SameAsNext = Follow->Type == "assumption" &&
-                        I + 1 < Segments.size() &&
-                        llvm::any_of(Segments[I + 1], [&](const Waypoint &W) {
-                          return W.isFollowed() && W.Line == Follow->Line &&
-                                 W.Column == Follow->Column;
-                        });
+      bool SameAsNext =
+          Follow->Type.Text == "assumption" && I + 1 < Segments.size() &&
+          llvm::any_of(Segments[I + 1], [&](const Waypoint &W) {
+            return isFollowed(W) && W.At.Line == Follow->At.Line &&
+                   W.At.Column == Follow->At.Column;
+          });
       if (SameAsNext)
         continue;
       State S;
       S.Name = "segment" + std::to_string(I + 1);
       S.UseFirst = true;
-      S.Range = Follow->Range;
+      S.Range = rangeOf(*Follow);
       unsigned Next = A.States.size() + 1;
       for (const Waypoint &W : Segments[I])
-        if (!W.isFollowed() && W.Type == "branching")
+        if (!isFollowed(W) && W.Type.Text == "branching")
           add(S, both(at(W, true), outcome(W)), Covered);
-      if (Follow->Type == "branching") {
+      if (Follow->Type.Text == "branching") {
         add(S, both(at(*Follow, true), outcome(*Follow)), Next);
-        if (Follow->Value == "true" || Follow->Value == "false")
-          add(S,
-              both(at(*Follow, true),
-                   leaf(Follow->Value == "true" ? Trigger::Kind::NotCond
-                                                : Trigger::Kind::Cond,
-                        *Follow)),
-              Covered);
-        else
-          add(S, both(at(*Follow, true), leaf(Trigger::Kind::Holds, *Follow)),
-              Covered);
+        const Trigger::Kind Others =
+            Follow->Constraint == "true"    ? Trigger::Kind::NotCond
+            : Follow->Constraint == "false" ? Trigger::Kind::Cond
+                                            : Trigger::Kind::Holds;
+        add(S, both(at(*Follow, true), leaf(Others, *Follow)), Covered);
       } else {
         // Ignore the column of a call waypoint, because witnesses give the
         // column of the closing parenthesis.
-        add(S, at(*Follow, Follow->Type == "assumption"), Next);
+        add(S, at(*Follow, Follow->Type.Text == "assumption"), Next);
       }
       add(S, leaf(Trigger::Kind::True, *Follow), A.States.size());
       A.States.push_back(std::move(S));
     }
     // The final state has no transitions, so all paths that reach it stay in
     // the residual program.
-    A.States.emplace_back();
-    A.States.back().Name = "rest";
+    A.States.emplace_back().Name = "rest";
   }
 
   Condition &C;

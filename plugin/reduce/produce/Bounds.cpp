@@ -43,9 +43,6 @@ bool mayLoopInModel(UnitCFAs &Unit, const CallExpr &Call) {
 /// loop on the source line \p Line passes one of them.
 std::vector<LocationId> headsOn(unsigned Line, const CFA &C) {
   const SourceManager &SM = C.Function->getASTContext().getSourceManager();
-  const auto LineOf = [&](SourceLocation Loc) {
-    return SM.getPresumedLineNumber(SM.getExpansionLoc(Loc));
-  };
   std::vector<LocationId> All, Around;
   bool HasLabel = false;
   for (LocationId L = 0; L < C.Locations.size(); ++L) {
@@ -54,8 +51,9 @@ std::vector<LocationId> headsOn(unsigned Line, const CFA &C) {
     if (!Here.IsLoopHead)
       continue;
     All.push_back(L);
-    if (!Here.Loop || (LineOf(Here.Loop->getBeginLoc()) <= Line &&
-                       Line <= LineOf(Here.Loop->getEndLoc())))
+    if (!Here.Loop ||
+        (SM.getPresumedLineNumber(Here.Loop->getBeginLoc()) <= Line &&
+         Line <= SM.getPresumedLineNumber(Here.Loop->getEndLoc())))
       Around.push_back(L);
   }
   // Return all loop heads if the line is unknown or the function has a label,

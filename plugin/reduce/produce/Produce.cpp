@@ -10,7 +10,9 @@
 #include "reduce/produce/Bounds.h"
 #include "reduce/produce/Reachability.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "weave/unit/SiteText.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringSet.h"
 #include <map>
 #include <optional>
@@ -41,8 +43,7 @@ bool isCallOf(const Operation &Op, StringRef Name) {
 }
 
 PresumedLoc presumed(const ASTContext &Context, SourceLocation Loc) {
-  const SourceManager &SM = Context.getSourceManager();
-  return SM.getPresumedLoc(SM.getExpansionLoc(Loc));
+  return Context.getSourceManager().getPresumedLoc(Loc);
 }
 
 /// A set of CFA edges or locations, stored as flags that are indexed first by
@@ -91,9 +92,8 @@ public:
 private:
   EdgeSet pendingOf(const EdgeSet &Met);
   void classify();
-  void nameSteps();
-  bool nameOnce();
-  void findOpenLocations();
+  bool nameSteps();
+  llvm::SetVector<std::pair<unsigned, LocationId>> findOpenLocations();
   void indexSteps();
   bool dropShared();
   std::string text(bool AcceptsAtOnce, llvm::StringRef Reason) const;
@@ -110,7 +110,6 @@ private:
   ProgramSteps Steps;
 
   std::optional<EdgeMarks> Marks;
-  EdgeSet IsOpenAt;
   std::vector<std::vector<StepClass>> Classes;
   std::vector<NamedStep> Named;
   llvm::DenseMap<const EdgeSteps *, StepClass *> ClassOf;
@@ -202,12 +201,10 @@ bool EdgeMarks::spans(const Edge &E, const Finding &Where) const {
   if (const Stmt *S = E.Statement) {
     // For a statement with substatements, use only its header.
     SourceLocation End = S->getEndLoc();
-    if (const auto *If = dyn_cast<IfStmt>(S))
-      End = If->getCond()->getEndLoc();
+    if (isa<IfStmt, WhileStmt>(S))
+      End = controllingExpression(S)->getEndLoc();
     else if (const auto *Switch = dyn_cast<SwitchStmt>(S))
       End = Switch->getCond()->getEndLoc();
-    else if (const auto *While = dyn_cast<WhileStmt>(S))
-      End = While->getCond()->getEndLoc();
     else if (const auto *For = dyn_cast<ForStmt>(S))
       End = For->getRParenLoc();
     if (const auto *Do = dyn_cast<DoStmt>(S))
@@ -416,79 +413,54 @@ void Producer::classify() {
   }
 }
 
-/// Generates an automaton trigger for each step at which the already verified
-/// part of a path begins, provided that the step's source location identifies
-/// it uniquely.
-void Producer::nameSteps() {
-  indexSteps();
-  while (!nameOnce())
-    ;
-}
-
-/// Computes IsOpenAt: the locations that an execution can reach without passing
-/// a step that starts a verified path or that the verifier could not prove.
-void Producer::findOpenLocations() {
-  const unsigned Count = Unit.Functions.size();
-  IsOpenAt.clear();
-  std::vector<std::pair<unsigned, LocationId>> Work;
-  auto Reach = [&](unsigned I, LocationId L) {
-    if (IsOpenAt[I][L])
-      return;
-    IsOpenAt[I][L] = true;
-    Work.push_back({I, L});
-  };
-  for (unsigned I = 0; I < Count; ++I)
-    IsOpenAt.emplace_back(Unit.get(I).Locations.size());
-  for (unsigned I = 0; I < Count; ++I)
+/// Returns the locations that an execution can reach without passing a step
+/// that starts a verified path or that the verifier could not prove.
+llvm::SetVector<std::pair<unsigned, LocationId>> Producer::findOpenLocations() {
+  llvm::SetVector<std::pair<unsigned, LocationId>> Open;
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (Unit.Functions[I].Decl->isMain() ||
         Unit.calls().isEnteredFromOutside(I))
-      Reach(I, Unit.get(I).Entry);
-  while (!Work.empty()) {
-    auto [I, L] = Work.back();
-    Work.pop_back();
+      Open.insert({I, Unit.get(I).Entry});
+  for (size_t Next = 0; Next < Open.size(); ++Next) {
+    const auto [I, L] = Open[Next];
     const CFA &C = Unit.get(I);
     for (EdgeId Id : C.Locations[L].Out) {
       const Edge &E = C.Edges[Id];
       if (Classes[I][Id] != StepClass::Plain &&
           Classes[I][Id] != StepClass::Iteration)
         continue;
-      Reach(I, E.To);
+      Open.insert({I, E.To});
       for (unsigned T : targetsOf(Unit, E).Defined)
-        Reach(T, Unit.get(T).Entry);
+        Open.insert({T, Unit.get(T).Entry});
     }
   }
+  return Open;
 }
 
-/// Makes one attempt to generate the triggers. Returns false if the trigger of
-/// a verified step was ambiguous; that step then counts as ordinary, and
-/// another attempt is needed.
-bool Producer::nameOnce() {
+/// Generates an automaton trigger for each step at which the already verified
+/// part of a path begins. Returns false if the source location of such a step
+/// was ambiguous; that step then counts as ordinary, and another attempt is
+/// needed.
+bool Producer::nameSteps() {
   Named.clear();
-  findOpenLocations();
-  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
-    const CFA &C = Unit.get(I);
-    const std::vector<EdgeSteps> &All = Steps.getSteps(C);
-    for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
-      if (Classes[I][Id] == StepClass::Plain || !IsOpenAt[I][C.Edges[Id].From])
-        continue;
-      NamedStep S;
-      S.In = &All[Id];
-      S.Is = Classes[I][Id];
-      S.Trigger = triggerOf(All[Id]);
-      if (const Finding *D = Marks->UnprovedCheck[I][Id])
-        S.CheckText = D->Text;
-      Named.push_back(std::move(S));
-    }
-  }
-  std::vector<NamedStep> InOrder;
+  const auto Open = findOpenLocations();
   for (StepClass Is :
        {StepClass::Unproved, StepClass::Iteration, StepClass::Covered}) {
     llvm::StringSet<> Seen;
-    for (const NamedStep &S : Named)
-      if (S.Is == Is && Seen.insert(S.Trigger).second)
-        InOrder.push_back(S);
+    for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+      const std::vector<EdgeSteps> &All = Steps.getSteps(Unit.get(I));
+      for (EdgeId Id = 0; Id < All.size(); ++Id) {
+        if (Classes[I][Id] != Is || !Open.count({I, All[Id].E->From}))
+          continue;
+        const Finding *Check = Marks->UnprovedCheck[I][Id];
+        // Use a trigger that matches nothing for a step without a location.
+        if (const std::string When = triggerOf(All[Id]);
+            Seen.insert(When).second)
+          Named.push_back({&All[Id], Is, When.empty() ? "FALSE" : When,
+                           Check ? Check->Text : ""});
+      }
+    }
   }
-  Named = std::move(InOrder);
   return dropShared();
 }
 
@@ -518,10 +490,6 @@ void Producer::indexSteps() {
 /// unproved check or a loop iteration has no working trigger, all triggers are
 /// dropped, so that no path counts as verified.
 bool Producer::dropShared() {
-  // Use a trigger that matches nothing for a step without a location.
-  for (NamedStep &S : Named)
-    if (S.Trigger.empty())
-      S.Trigger = "FALSE";
   std::unique_ptr<Condition> C = readCondition(
       llvm::MemoryBuffer::getMemBufferCopy(text(false, ""), "condition"), {});
   assert(!C->Parsed.hasErrors() && "our own text");
@@ -630,8 +598,11 @@ std::string Producer::run(const Outline *Base, bool UsesIntervals) {
     Reason = NoOrder;
   if (Reason.empty()) {
     classify();
-    if (!CoversAll)
-      nameSteps();
+    if (!CoversAll) {
+      indexSteps();
+      while (!nameSteps())
+        ;
+    }
   }
   if (!Reason.empty())
     diagnose(Context.getDiagnostics(), DiagnosticsEngine::Warning, {},

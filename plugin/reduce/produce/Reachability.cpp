@@ -4,6 +4,7 @@
 #include "reduce/produce/Reachability.h"
 #include "product/CallTargets.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SetVector.h"
 
 using namespace clang;
 
@@ -42,45 +43,27 @@ OpenEdgeReachability::OpenEdgeReachability(UnitCFAs &Unit, EdgeTest IsOpen,
     : Unit(Unit), IsOpen(IsOpen), IsDead(IsDead) {
   const unsigned Count = Unit.Functions.size();
   Functions.resize(Count);
+  llvm::SetVector<unsigned> Work;
   for (unsigned I = 0; I < Count; ++I) {
     const CFA &C = Unit.get(I);
     Functions[I].Open.assign(C.Locations.size(), false);
     Functions[I].Ends.assign(C.Locations.size(), false);
     Functions[I].Ends[C.Exit] = true;
+    Work.insert(I);
     for (const Edge &E : C.Edges)
       for (unsigned T : targetsOf(Unit, E).Defined)
         if (!llvm::is_contained(Functions[T].Callers, I))
           Functions[T].Callers.push_back(I);
   }
   // Propagate function summaries to the callers until they stabilize.
-  std::vector<unsigned> Work;
-  std::vector<bool> IsQueued(Count, true);
-  for (unsigned I = 0; I < Count; ++I)
-    Work.push_back(I);
-  while (!Work.empty()) {
-    unsigned I = Work.back();
-    Work.pop_back();
-    IsQueued[I] = false;
-    if (!propagate(I))
-      continue;
-    for (unsigned Caller : Functions[I].Callers)
-      if (!IsQueued[Caller]) {
-        IsQueued[Caller] = true;
-        Work.push_back(Caller);
-      }
-  }
+  while (!Work.empty())
+    if (const unsigned I = Work.pop_back_val(); propagate(I))
+      Work.set_union(Functions[I].Callers);
   // Then determine for each function whether a searched-for edge is reachable
   // after it returns, by propagating from the return sites to the callees.
-  for (unsigned I = 0; I < Count; ++I)
-    updateAfterReturn(I);
-  for (bool Changed = true; Changed;) {
-    Changed = false;
+  for (bool Changed = true; std::exchange(Changed, false);)
     for (unsigned I = 0; I < Count; ++I)
-      if (!Functions[I].IsOpenAfterReturn) {
-        updateAfterReturn(I);
-        Changed |= Functions[I].IsOpenAfterReturn;
-      }
-  }
+      Changed |= markOpenAfterReturn(I);
 }
 
 bool OpenEdgeReachability::isOpenCall(const Edge &E) const {
@@ -133,20 +116,21 @@ bool OpenEdgeReachability::propagate(unsigned I) {
   return F.Open[C.Entry] != WasOpen || F.Ends[C.Entry] != WasEnding;
 }
 
-void OpenEdgeReachability::updateAfterReturn(unsigned I) {
-  for (unsigned Caller : Functions[I].Callers) {
-    const CFA &C = Unit.get(Caller);
-    for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
-      const Edge &E = C.Edges[Id];
-      const Targets To = targetsOf(Unit, E);
-      // External code may call back repeatedly.
-      if (llvm::is_contained(To.Defined, I) && !IsDead(Caller, Id) &&
-          (reachesFrom(Caller, E.To) || (To.Unknown && isOpenCall(E)))) {
-        Functions[I].IsOpenAfterReturn = true;
-        return;
-      }
-    }
+/// Sets IsOpenAfterReturn for the callees of the function with index \p I that
+/// return to an open location. Returns true if that has changed one.
+bool OpenEdgeReachability::markOpenAfterReturn(unsigned I) {
+  const CFA &C = Unit.get(I);
+  bool Changed = false;
+  for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
+    const Edge &E = C.Edges[Id];
+    // External code may call back repeatedly.
+    if (const Targets To = targetsOf(Unit, E);
+        !To.Defined.empty() && !IsDead(I, Id) &&
+        (reachesFrom(I, E.To) || (To.Unknown && isOpenCall(E))))
+      for (unsigned T : To.Defined)
+        Changed |= !std::exchange(Functions[T].IsOpenAfterReturn, true);
   }
+  return Changed;
 }
 
 bool OpenEdgeReachability::reachesFrom(unsigned I, LocationId L) const {

@@ -61,7 +61,7 @@ private:
     std::vector<unsigned> Callers;
   };
   bool propagate(unsigned I);
-  void updateAfterReturn(unsigned I);
+  bool markOpenAfterReturn(unsigned I);
   bool isOpenCall(const Edge &E) const;
   bool mayReturn(const Edge &E) const;
 
