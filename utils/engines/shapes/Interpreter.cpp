@@ -202,11 +202,7 @@ bool Interpreter::callThrough(CallCache &Cache, State Caller,
     Cache.Exits[Entry.Index] = Exits.states();
     Cache.IsUsable = Solving.empty() || InnerCalls == InnerCallsBefore;
   }
-  for (const State &Exit : Cache.Exits[Entry.Index])
-    Path::explore(
-        Ctx, Parts.Rest,
-        [&](Path &Exec) { Parts.applySummary(Exec, Exit, Entry.Values); },
-        After);
+  Parts.applySummary(Ctx, Cache.Exits[Entry.Index], Entry.Values, After);
   return true;
 }
 
@@ -285,11 +281,8 @@ std::vector<State> Interpreter::recurse(const FunctionInfo &Func,
   }
   std::vector<State> After;
   if (!Ctx.isOver() && Known.Exits[Entry.Index])
-    for (const State &Exit : Known.Exits[Entry.Index]->states())
-      Path::explore(
-          Ctx, Parts.Rest,
-          [&](Path &Exec) { Parts.applySummary(Exec, Exit, Entry.Values); },
-          After);
+    Parts.applySummary(Ctx, Known.Exits[Entry.Index]->states(), Entry.Values,
+                       After);
   llvm::erase_if(After, [&](State &S) { return !normalize(S, Ctx); });
   return After;
 }

@@ -83,8 +83,8 @@ State HeapSplit::withEntryGhosts(State Entry) {
   return Entry;
 }
 
-void HeapSplit::applySummary(Path &Exec, const State &Exit,
-                             const Substitution &Values) const {
+void HeapSplit::attach(Path &Exec, const State &Exit,
+                       const Substitution &Values) const {
   State &S = Exec.S;
   // Rename the symbols of Exit: the caller may already use them from an earlier
   // call.

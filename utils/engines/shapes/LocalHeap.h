@@ -36,15 +36,22 @@ public:
   /// each numeric symbol. The ghost variables keep the entry values, so that
   /// the exit states can be related to them.
   static State withEntryGhosts(State Entry);
-  /// Combines \p Exit, an exit state from the callee's summary, with the state
-  /// of \p Exec, which must initially be a copy of Rest. \p Values maps the
-  /// symbols of the summary's entry state to the caller's expressions.
-  void applySummary(Path &Exec, const State &Exit,
-                    const Substitution &Values) const;
-  /// The part of the caller's state that the callee cannot reach.
-  State Rest;
+  /// Combines each of \p Exits, the exit states from the callee's summary, with
+  /// Rest, and appends the results to \p Into. \p Values maps the symbols of the
+  /// summary's entry state to the caller's expressions.
+  void applySummary(ShapeContext &Ctx, llvm::ArrayRef<State> Exits,
+                    const Substitution &Values,
+                    std::vector<State> &Into) const {
+    for (const State &Exit : Exits)
+      Path::explore(
+          Ctx, Rest, [&](Path &Exec) { attach(Exec, Exit, Values); }, Into);
+  }
 
 private:
+  void attach(Path &Exec, const State &Exit, const Substitution &Values) const;
+
+  /// The part of the caller's state that the callee cannot reach.
+  State Rest;
   std::vector<Value> Cutpoints;
   /// The list segments in LocalHeap that Rest points to, each with its struct
   /// type.

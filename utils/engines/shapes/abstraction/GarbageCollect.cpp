@@ -138,13 +138,9 @@ void resolve(State &S) {
       Value To = Value::pointer(P.To);
       Resolve(To);
       P.To = To.To;
-      if (To.K == Value::Pointer && To.N == 0 &&
-          S[To.To].K != Node::ListSegment)
-        return;
-      const clang::Type *const T = P.T;
-      P = Pattern();
-      P.K = Pattern::Unknown;
-      P.T = T;
+      if (To.K != Value::Pointer || To.N != 0 ||
+          S[To.To].K == Node::ListSegment)
+        P.forget();
     });
   }
   for (size_t I = 0; I < S.depth(); ++I)

@@ -3,6 +3,7 @@
 
 #include "engines/shapes/domain/ShapeContext.h"
 #include "support/Compat.h"
+#include "support/Locations.h"
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "clang/Basic/SourceManager.h"
@@ -18,6 +19,14 @@ const Type *canonicalType(QualType T) {
 const RecordDecl *recordOf(const Type *T) {
   const RecordDecl *Record = T->getAsRecordDecl();
   return Record ? Record->getDefinition() : nullptr;
+}
+
+std::optional<Int> constantOf(const Expr &E, const ASTContext &Context) {
+  llvm::APSInt N;
+  if (!E.getType()->isIntegerType() || !compat::evaluateInt(E, Context, N) ||
+      N.getBitWidth() > 64)
+    return std::nullopt;
+  return N.isSigned() ? Int(N.getSExtValue()) : Int(N.getZExtValue());
 }
 
 namespace {
@@ -40,19 +49,15 @@ public:
 
 private:
   void note(const Stmt *Varies, const Expr *Other) {
-    llvm::APSInt Bound;
-    if (!Other->getType()->isIntegerType() ||
-        !compat::evaluateInt(*Other, Context, Bound) ||
-        Bound.getBitWidth() > 64)
+    const std::optional<Int> Constant = constantOf(*Other, Context);
+    if (!Constant)
       return;
-    const Int Constant = Bound.isSigned() ? Int(Bound.getSExtValue())
-                                          : Int(Bound.getZExtValue());
     for (llvm::SmallVector<const Stmt *, 4> Work = {Varies}; !Work.empty();) {
       const Stmt *S = Work.pop_back_val();
       if (const auto *Name = dyn_cast<DeclRefExpr>(S))
-        Found[Name->getDecl()].push_back(Constant);
+        Found[Name->getDecl()].push_back(*Constant);
       else if (const auto *Member = dyn_cast<MemberExpr>(S))
-        Found[Member->getMemberDecl()].push_back(Constant);
+        Found[Member->getMemberDecl()].push_back(*Constant);
       else if (isa<CastExpr, ParenExpr, UnaryOperator, BinaryOperator>(S))
         llvm::append_range(Work, S->children());
     }
@@ -94,16 +99,13 @@ private:
     if (!Name || !Name->getType()->isIntegerType())
       return;
     Name = cast<ValueDecl>(Name->getCanonicalDecl());
-    llvm::APSInt Constant;
     if (const auto *Choice = dyn_cast_or_null<ConditionalOperator>(
             Value ? Value->IgnoreParenImpCasts() : nullptr)) {
       note(Name, Choice->getTrueExpr());
       note(Name, Choice->getFalseExpr());
-    } else if (Value && compat::evaluateInt(*Value, Context, Constant) &&
-               Constant.getBitWidth() <= 64) {
-      Values[Name].push_back(Constant.isSigned()
-                                 ? Int(Constant.getSExtValue())
-                                 : Int(Constant.getZExtValue()));
+    } else if (const auto Constant =
+                   Value ? constantOf(*Value, Context) : std::nullopt) {
+      Values[Name].push_back(*Constant);
     } else if (!Name->getType()->isEnumeralType()) {
       Varying.insert(Name);
     }
@@ -280,11 +282,7 @@ bool ShapeContext::isCompatible(const Type *A, const Type *B) const {
 }
 
 std::string ShapeContext::describeLoc() const {
-  const SourceManager &SM = AST.getSourceManager();
-  const PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(CurrentLoc));
-  return At.isValid() ? std::string(" (") + At.getFilename() + ":" +
-                            std::to_string(At.getLine()) + ")"
-                      : "";
+  return LocatedReason("", CurrentLoc, AST).str();
 }
 
 void ShapeContext::reportAlarm(const llvm::Twine &Check,

@@ -34,6 +34,10 @@ inline bool isPlainChar(const clang::Type *T) {
 /// Returns the definition of a struct or union, or null for other types.
 const clang::RecordDecl *recordOf(const clang::Type *T);
 
+/// Returns the value of \p E if it is an integer constant of at most 64 bits.
+std::optional<Int> constantOf(const clang::Expr &E,
+                              const clang::ASTContext &Context);
+
 inline bool isUnion(const Node &N) {
   return N.K == Node::Struct && N.T->isUnionType();
 }

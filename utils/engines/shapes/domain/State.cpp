@@ -10,6 +10,13 @@ bool Pattern::owns() const {
          llvm::any_of(Parts, [](const Pattern &P) { return P.owns(); });
 }
 
+void Pattern::forget() {
+  Pattern Any;
+  Any.K = Unknown;
+  Any.T = T;
+  *this = std::move(Any);
+}
+
 template <typename Slots> static auto placeOfSlot(Slots &All, unsigned Slot) {
   return llvm::partition_point(
       All, [&](const auto &Each) { return Each.first < Slot; });

@@ -149,6 +149,8 @@ struct Pattern {
   /// Returns true if the pattern owns heap blocks, which leak if it is
   /// discarded.
   bool owns() const;
+  /// Makes this the pattern of an unknown value of the same type.
+  void forget();
 };
 
 /// The elements of an array from the end of the previous segment up to End,

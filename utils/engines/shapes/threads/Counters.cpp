@@ -13,9 +13,8 @@ namespace transver::threads {
 
 Counters::Counters(races::LockSets &Sets) : Sets(Sets) {
   for (const auto &[F, Threads] : Sets.Functions) {
-    bool Jumps = false;
-    forEachIn(F->getBody(), [&](const Stmt *S) {
-      Jumps |= isa<GotoStmt, IndirectGotoStmt, SwitchStmt>(S);
+    const bool Jumps = anyIn(F->getBody(), [](const Stmt *S) {
+      return isa<GotoStmt, IndirectGotoStmt, SwitchStmt>(S);
     });
     walk(F->getBody(), {F, Jumps ? Plan::Many : 1});
   }

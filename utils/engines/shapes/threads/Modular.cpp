@@ -10,6 +10,7 @@
 #include "output/ProgramFacts.h"
 #include "passes/threads/Plan.h"
 #include "support/Compat.h"
+#include "support/Locations.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/ast/Children.h"
@@ -104,12 +105,8 @@ private:
   };
 
   void fail(SourceLocation At, const Twine &Reason) {
-    const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(At);
     if (Problem.empty())
-      Problem = Place.isInvalid() ? Reason.str()
-                                  : (Reason + " (" + Place.getFilename() + ":" +
-                                     Twine(Place.getLine()) + ")")
-                                        .str();
+      Problem = LocatedReason(Reason, At, Context).str();
   }
   bool isNull(const Expr *E) const {
     return E->IgnoreParenCasts()->isNullPointerConstant(
@@ -243,13 +240,8 @@ private:
     }
     return Name;
   }
-  QualType builtinTypeOf(QualType T) const {
-    if (const auto *Enum = T->getAs<EnumType>())
-      T = cast<EnumDecl>(Enum->getAsTagDecl())->getIntegerType();
-    return T.getCanonicalType().getUnqualifiedType();
-  }
   Code anyValue(QualType T) {
-    T = builtinTypeOf(T);
+    T = bare(T, Context);
     const std::string Name = "__VERIFIER_nondet_any_" + typeSuffix(T, Context);
     if (Helpers.try_emplace(Name).second)
       Print.Prologue.push_back(
@@ -260,7 +252,7 @@ private:
   /// Returns a value that other threads may have stored in place of \p Old,
   /// which has type \p T. \p Key is that of Changes.
   Code changed(const Code &Old, QualType T, const void *Key) {
-    const Code Type = typeName(builtinTypeOf(T), Context);
+    const Code Type = typeName(bare(T, Context), Context);
     const Change &Own = Changes.at(Key);
     const Code Head = c::quote("$0 old", Type);
     if (Own.Spread == Plan::Many && !Own.Range)
@@ -470,7 +462,7 @@ private:
     const Code Start = helper(
         "int",
         c::quote("$0 *__transver_id, void *__transver_argument",
-                 typeName(builtinTypeOf(Id), Context)),
+                 typeName(bare(Id, Context), Context)),
         c::statements("*__transver_id = $0; $4; if ($1) { $2; $3; $4; "
                       "_Exit(0); } return 0;",
                       anyValue(Id), anyValue(Context.BoolTy),

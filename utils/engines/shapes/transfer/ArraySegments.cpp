@@ -53,12 +53,8 @@ size_t splitAt(Path &Exec, NodeId Array, const LinearExpr &Index) {
 
 void disown(Pattern &P) {
   forEachPattern(P, [](Pattern &Each) {
-    if (Each.K != Pattern::Owns && Each.K != Pattern::ListSegment)
-      return;
-    const clang::Type *const T = Each.T;
-    Each = Pattern();
-    Each.K = Pattern::Unknown;
-    Each.T = T;
+    if (Each.K == Pattern::Owns || Each.K == Pattern::ListSegment)
+      Each.forget();
   });
 }
 

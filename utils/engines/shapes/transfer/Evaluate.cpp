@@ -20,16 +20,9 @@ Value unsupported(Path &Exec, const Stmt &S) {
   return Value::any();
 }
 
-Int intOf(const llvm::APSInt &N) {
-  return N.isSigned() ? Int(N.getSExtValue()) : Int(N.getZExtValue());
-}
-
 Value constant(Path &Exec, const Expr &E) {
-  llvm::APSInt N;
-  if (!E.getType()->isIntegerType() ||
-      !compat::evaluateInt(E, Exec.Ctx.AST, N) || N.getBitWidth() > 64)
-    return unsupported(Exec, E);
-  return Value::number(intOf(N));
+  const std::optional<Int> N = constantOf(E, Exec.Ctx.AST);
+  return N ? Value::number(*N) : unsupported(Exec, E);
 }
 
 const Type *pointee(const Expr *E) {

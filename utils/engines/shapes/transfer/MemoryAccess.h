@@ -18,7 +18,7 @@
 
 namespace transver::shape {
 
-//===-- Objects (Memory.cpp) ----------------------------------------------===//
+//===-- Objects (MemoryAccess.cpp) ----------------------------------------===//
 
 /// Creates an object that satisfies the pattern Like.
 NodeId materialize(Path &Exec, const Pattern &Like, NodeId Parent = 0,

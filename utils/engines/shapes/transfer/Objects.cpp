@@ -6,6 +6,7 @@
 #include "engines/shapes/transfer/MemoryAccess.h"
 #include "support/ModelCode.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 
@@ -79,13 +80,11 @@ static void initialize(Path &Exec, NodeId N, const Expr *Init) {
 
 /// Returns true if S may read or write memory.
 static bool usesMemory(const Stmt *S) {
-  const auto *Cast = dyn_cast_or_null<CastExpr>(S);
-  const auto *B = dyn_cast_or_null<BinaryOperator>(S);
-  const auto *U = dyn_cast_or_null<UnaryOperator>(S);
-  return S && (isa<CallExpr, StmtExpr>(S) || (B && B->isAssignmentOp()) ||
-               (U && U->isIncrementDecrementOp()) ||
-               (Cast && Cast->getCastKind() == CK_LValueToRValue) ||
-               llvm::any_of(S->children(), usesMemory));
+  return anyIn(S, [](const Stmt *Each) {
+    const auto *Cast = dyn_cast<CastExpr>(Each);
+    return isa<CallExpr, StmtExpr>(Each) || targetOf(Each) ||
+           (Cast && Cast->getCastKind() == CK_LValueToRValue);
+  });
 }
 
 /// Makes \p New, which was initialized with \p Init, the object of the variable
@@ -153,8 +152,6 @@ Value objectOf(Path &Exec, const CompoundLiteralExpr &Literal) {
   const NodeId New = makeInitialized(Exec, Literal.getType(),
                                      Literal.getInitializer(), nullptr);
   if (!Exec.require(Slot || !Func, "unsupported form of compound literal"))
-    return Value::any();
-  if (Exec.isOver())
     return Value::any();
   Exec.S.edit(New).IsReadOnly = isConstant(Literal.getType(), Exec.Ctx.AST);
   return Slot ? bind(Exec, *Slot, New, Literal.getInitializer())
