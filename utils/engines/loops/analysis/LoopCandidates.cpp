@@ -181,7 +181,8 @@ static std::vector<Ref> guessDirections(Slice &S, const AbstractLoop &L) {
   return All;
 }
 
-std::vector<Ref> guessInvariants(Slice &S, const AbstractLoop &L) {
+/// Returns candidate invariants for \p L.
+static std::vector<Ref> guessInvariants(Slice &S, const AbstractLoop &L) {
   SetVector<Ref> All;
   All.set_union(guessDirections(S, L));
   std::vector<const SliceVariable *> Paired;

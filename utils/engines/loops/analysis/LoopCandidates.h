@@ -33,9 +33,6 @@ struct RankingCandidate {
 /// Returns candidates for the main loop of \p S, the most natural first.
 std::vector<RankingCandidate> guessRankingFunctions(Slice &S);
 
-/// Returns candidate invariants for \p L.
-std::vector<Ref> guessInvariants(Slice &S, const AbstractLoop &L);
-
 /// Drops candidates of all loops until the rest are inductive together (Houdini),
 /// and asserts those in \p Z, which must hold the facts of \p S. \p Stated are
 /// further candidates for the main loop. \p OnlyMonotone restricts the others to the directions in which variables move.
