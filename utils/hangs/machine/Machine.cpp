@@ -144,7 +144,7 @@ bool Machine::poke(uint64_t Address, uint16_t Size, Value V) {
 
 /// Without a data race, only an atomic or volatile access, or one under a lock,
 /// can see a write of another thread. The first two are marked only in
-/// instrumented code. Library.cpp knows where the C library synchronizes.
+/// instrumented code. CallModels.cpp knows where the C library synchronizes.
 bool Machine::isShared(const Instruction &I, uint64_t Address) {
   if (Volatile.count(Address))
     return true;
