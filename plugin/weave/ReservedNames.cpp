@@ -9,19 +9,44 @@ using namespace clang;
 
 namespace transver {
 
-/// Puts AssertionMarker before the function that contains the token \p At.
-static void markAssertions(UnitWeave &Unit, TokenIndex At) {
+/// Puts AssertionMarker before the first function of the main file from which on a macro can follow each
+/// call of the C library's assertion function with `abort()`.
+static void markAssertions(UnitWeave &Unit) {
+  const TokenBuffer &Tokens = Unit.Tokens;
+  const FunctionDecl *F = functionNamed("__assert_fail", Unit.Context),
+                     *Abort = functionNamed("abort", Unit.Context);
+  if (!F || !F->isReferenced() || F->hasBody() ||
+      (Abort && !Abort->getBuiltinID()) ||
+      !F->getMostRecentDecl()->getLexicalDeclContext()->isTranslationUnit())
+    return;
+  const SourceManager &SM = Unit.Context.getSourceManager();
+  TokenIndex At = Tokens.indexOf(F->getMostRecentDecl()->getLocation());
+  while (++At < Tokens.size())
+    if (nameOf(Tokens[At]) == F->getIdentifier() &&
+        SM.isWrittenInMainFile(SM.getExpansionLoc(Tokens[At].getLocation())))
+      break;
+  if (At >= Tokens.size())
+    return;
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
-    if (const TokenRange R = Unit.Tokens.rangeOf(D->getSourceRange());
+    if (const TokenRange R = Tokens.rangeOf(D->getSourceRange());
         R.Begin <= At && At < R.End) {
-      const TokenIndex Begin = findExternalDeclStart(Unit.Tokens, R.Begin);
-      if (!functionNamed("abort", Unit.Context) ||
-          Unit.Tokens.indexOf(functionNamed("abort", Unit.Context)
-                                  ->getFirstDecl()
-                                  ->getLocation()) > Begin)
+      const TokenIndex Begin = findExternalDeclStart(Tokens, R.Begin);
+      if (!Abort ||
+          Tokens.indexOf(Abort->getFirstDecl()->getLocation()) > Begin)
         Unit.Edits.insertLine(Begin, "extern void abort(void);");
       return Unit.Edits.insertLine(Begin, AssertionMarker);
     }
+}
+
+/// Returns true if the input declares ReachError as a function without parameters
+/// and does not define it, so that the instrumentation can call it to report an
+/// error.
+static bool hasUsableErrorFunction(const ASTContext &Context) {
+  const DeclContextLookupResult Found = lookupGlobal(ReachError, Context);
+  return !Found.empty() && llvm::all_of(Found, [](const NamedDecl *D) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    return F && !F->getNumParams() && !F->isVariadic() && !F->hasBody();
+  });
 }
 
 bool renameReservedNames(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
@@ -40,21 +65,18 @@ bool renameReservedNames(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
       (!IsNative || (Opts.Emit == EmitKind::Text && !Opts.IsPart)))
     renameForeignKeywords(Context, Unit.Tokens, Unit.Fresh, Unit.Edits);
   bool KeepsError = !IsNative && forbidsCallsOf(Unit.Automata, ReachError) &&
-                    isUsableAsErrorFunction(ReachError, Context);
+                    hasUsableErrorFunction(Context);
   // Even a unit that needs nothing else may take its error function from another.
   const bool HasWeakStubs = Opts.IsPart || Unit.IsOpen ||
                             (Opts.Others == OtherUnits::Linked && !KeepsError &&
-                             isUsableAsErrorFunction(ReachError, Context));
+                             hasUsableErrorFunction(Context));
   // A task of the competition asserts only to implement its own reach_error. In
   // an over-approximation, a valid assertion could fail.
   const bool KeepsAssertions = Opts.definesError() &&
                                !Opts.Question.OverApproximates &&
                                !definesFunction(Context, ReachError);
-  if (const TokenIndex At = KeepsAssertions && Opts.mayUseMacros()
-                                ? findFirstAssertion(Context, Unit.Tokens)
-                                : Unit.Tokens.size();
-      At < Unit.Tokens.size())
-    markAssertions(Unit, At);
+  if (KeepsAssertions && Opts.mayUseMacros())
+    markAssertions(Unit);
   renameOwnErrors(Context, Unit.Tokens, Unit.Fresh, IsNative, HasWeakStubs,
                   KeepsAssertions,
                   KeepsError ? StringRef(ReachError) : StringRef(), Unit.Edits,

@@ -44,38 +44,25 @@ namespace transver {
 
 namespace {
 
-/// Chooses unique names for the ghost variables that represent the variables of
-/// automaton \p A in the output.
-Ghosts makeGhosts(const Automaton &A, Names &Fresh) {
-  Ghosts G;
-  for (const Local &L : A.Locals)
-    G.Locals[L.Name] = Fresh.fresh(A.Name + "_" + L.Name);
-  return G;
-}
-
-/// Appends to \p Observations the instances of the automata in \p Woven.
+/// Appends to \p Observations the instances of the automata in \p Woven, and to \p Names their names.
 /// Normally an automaton has one instance. An automaton declared FOR EACH
 /// ALLOCATION has one per allocation call, named after the location of the
-/// call. For each instance, \p NameOf receives its name and \p IsUsers whether
-/// the user wrote the automaton.
+/// call.
 void createObservations(UnitCFAs &CFAs, llvm::ArrayRef<WovenAutomaton> Woven,
                         std::vector<Observation> &Observations,
-                        std::vector<std::string> &NameOf,
-                        std::vector<bool> &IsUsers) {
+                        std::vector<std::string> &Names) {
   for (const WovenAutomaton &W : Woven) {
     if (W.A->ForEach != Automaton::Each::Allocation) {
       Observations.push_back({W.A});
-      NameOf.push_back(W.Name);
-      IsUsers.push_back(W.IsUsers);
+      Names.push_back(W.Name);
       continue;
     }
     for (const CallExpr *Call : allocationsOf(CFAs)) {
       Observations.push_back({W.A, Call});
       PresumedLoc Place =
           CFAs.Context.getSourceManager().getPresumedLoc(Call->getExprLoc());
-      NameOf.push_back(W.Name + ":" + std::to_string(Place.getLine()) + ":" +
-                       std::to_string(Place.getColumn()));
-      IsUsers.push_back(W.IsUsers);
+      Names.push_back(W.Name + ":" + std::to_string(Place.getLine()) + ":" +
+                      std::to_string(Place.getColumn()));
     }
   }
 }
@@ -198,7 +185,9 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
         Unit.Names[I], A->Property, A->IfLiterals ? std::string() : A->Caveat,
         A->States.size(), A->IfEndless);
     Report.setNative(Number, A->Native);
-    Unit.GhostsOf.push_back(makeGhosts(*A, Unit.Fresh));
+    Ghosts &G = Unit.GhostsOf.emplace_back();
+    for (const Local &L : A->Locals)
+      G.Locals[L.Name] = Unit.Fresh.fresh(A->Name + "_" + L.Name);
     if (Opts.IsPart && A->ForEach == Automaton::Each::Allocation) {
       errorAt(Diags, Observations[I].OwnAllocation->getExprLoc(),
               "automaton '%0' tracks this allocation through the whole "
@@ -220,14 +209,13 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
     }
     if (MonitorPlan Plan = Unit.isMonitor() ? planMonitor(*A) : MonitorPlan();
         Plan.KeepsConfigurations) {
-      Ghosts &G = Unit.GhostsOf.back();
       G.Monitor = std::make_shared<MonitorPlan>(std::move(Plan));
       G.Configurations = Unit.Fresh.fresh(A->Name + "_configurations");
       continue;
     }
     if (!Unit.isNative() || !hasForks(*A))
       continue;
-    Unit.GhostsOf.back().IsSet = true;
+    G.IsSet = true;
     StringRef Reason = checkStateSetSupport(*A);
     if (A->isPerLoopOrFunction())
       Reason = "it has an instance for each loop or function";
@@ -268,7 +256,7 @@ public:
   void weave(const CFA &C, std::vector<Site> &Sites);
   /// Warns about automata that can never be violated in this program, and about
   /// unused suppression rules.
-  void warn(const std::vector<bool> &IsUsers);
+  void warn(ArrayRef<WovenAutomaton> Woven);
 
   std::vector<unsigned>
       WithSites; ///< The functions in which an automaton acts.
@@ -304,7 +292,7 @@ bool UnitWeaver::tryDischarge(Site &S, const FunctionDecl &F) {
   if (S.anyAlternative([](const Alternative &Alt) {
         return Alt.T->To == Transition::Target::Goal;
       })) {
-    S.Goal = ++Unit.AllGoals.Count;
+    S.Goal = ++Unit.NumGoals;
     Report.addGoal(S.Automaton, Unit.describe(S, F, ""));
   }
   if (KeepsError && isOwnErrorCall(S, ReachError)) {
@@ -440,10 +428,12 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
   Unit.RangeOf.forget();
 }
 
-void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
+void UnitWeaver::warn(ArrayRef<WovenAutomaton> Woven) {
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   for (unsigned I = 0; I < Unit.Automata.size(); ++I)
-    if (IsUsers[I])
+    if (llvm::any_of(Woven, [&](const WovenAutomaton &W) {
+          return W.IsUsers && W.A == Unit.Automata[I];
+        }))
       reportPatternMistakes(Unit, I, Of[I].HasMatched);
   if (!Opts.IsQuiet && !Opts.IgnoreRules.empty()) {
     std::vector<std::string> Known = propertyNames(propertyDirectories());
@@ -484,15 +474,6 @@ void addDefinitions(UnitWeave &Unit, GhostState &Ghost, bool KeepsError,
     Add(Result.Prologue, explainDeclarations(Unit.Context));
   if (Unit.isForReader())
     gatherSupportCode(Unit, Result.Prologue, Result.Epilogue);
-}
-
-void checkGoalExists(UnitWeave &Unit) {
-  if (Unit.Opts.Goal > Unit.AllGoals.Count) {
-    errorAt(Unit.Context.getDiagnostics(), {},
-            "goal %0 does not exist; the number of goals in this unit is %1")
-        << Unit.Opts.Goal << Unit.AllGoals.Count;
-    Unit.Failed = true;
-  }
 }
 
 } // namespace
@@ -536,8 +517,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   requestEdgeKinds(CFAs, Opts, Woven);
   std::vector<Observation> Observations;
   std::vector<std::string> NameOf;
-  std::vector<bool> IsUsers;
-  createObservations(CFAs, Woven, Observations, NameOf, IsUsers);
+  createObservations(CFAs, Woven, Observations, NameOf);
   std::vector<const Automaton *> Automata;
   for (const Observation &O : Observations)
     Automata.push_back(O.A);
@@ -602,8 +582,13 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     Result.Avoids |= AvoidLiterals | AvoidOffsets |
                      (Opts.Explain ? AvoidMissingArguments : 0u) |
                      (Unit.hasValidityTest() ? AvoidParameters : 0u);
-  Weaver.warn(IsUsers);
-  checkGoalExists(Unit);
+  Weaver.warn(Woven);
+  if (Opts.Goal > Unit.NumGoals) {
+    errorAt(Context.getDiagnostics(), {},
+            "goal %0 does not exist; the number of goals in this unit is %1")
+        << Opts.Goal << Unit.NumGoals;
+    Unit.Failed = true;
+  }
   Result.Good = !Unit.Failed;
   extendAssignsClauses(Unit);
   addDefinitions(Unit, Ghost, KeepsError, Result);

@@ -65,10 +65,7 @@ bool InferredFacts::proves(const CExpr &Condition,
                            const Bindings &Bound) const {
   if (calleeName(&Condition) == "ALIGNED")
     return ArePointersAligned;
-  const auto ArithOf = [&](const Expr *E, Arith &A) {
-    return getArith(E, Context, A);
-  };
-  return holdsForAll(Condition, Bound, Context, ArithOf, &Known);
+  return holdsForAll(Condition, Bound, Context, /*ShiftIsValue=*/false, &Known);
 }
 
 bool InferredFacts::isVacuous(const CExpr &Condition, const Bindings &Bound,

@@ -35,12 +35,8 @@ bool holdsAlways(const Site &S, const UnitWeave &Unit,
       return false;
     return (Unit.Inferred &&
             Unit.Inferred->isVacuous(*Act.Expr, Alt.Bound, S)) ||
-           holdsForAll(
-               *Act.Expr, Alt.Bound, Unit.Context,
-               [&](const Expr *Operation, Arith &A) {
-                 return Unit.getArithmetic(Operation, A);
-               },
-               S.Before ? Known : nullptr);
+           holdsForAll(*Act.Expr, Alt.Bound, Unit.Context,
+                       Unit.Opts.ShiftIsValue, S.Before ? Known : nullptr);
   });
 }
 

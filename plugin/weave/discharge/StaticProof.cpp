@@ -32,6 +32,11 @@ struct Values {
 Values truth(bool MayFail, bool MayHold) {
   return {{APInt(Bits, MayFail ? 0 : 1), APInt(Bits, MayHold ? 1 : 0)}};
 }
+/// Any value but 0.
+Values positive() {
+  return {{APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)}, true};
+}
+
 Values number(uint64_t N) { return {{APInt(Bits, N), APInt(Bits, N)}}; }
 
 /// Returns true if \p A and \p B, where null stands for a literal, do not
@@ -117,10 +122,10 @@ bool isKnownString(const Expr *E, const KnownValues &Known) {
 
 class Evaluator {
 public:
-  Evaluator(const Bindings &Bound, ASTContext &Context,
-            llvm::function_ref<bool(const Expr *, Arith &)> ArithOf,
+  Evaluator(const Bindings &Bound, ASTContext &Context, bool ShiftIsValue,
             const KnownValues *Known)
-      : Bound(Bound), Context(Context), ArithOf(ArithOf), Known(Known) {}
+      : Bound(Bound), Context(Context), ShiftIsValue(ShiftIsValue),
+        Known(Known) {}
 
   std::optional<Values> evaluate(const CExpr &E) {
     switch (E.K) {
@@ -216,8 +221,7 @@ private:
         E->getType()->isPointerType())
       return Values{number(0).Range, true};
     if (isNeverNull(E) || isKnownObject(E))
-      return Values{{APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)},
-                    true};
+      return positive();
     if (!intervalOf(E, Context, V.Range, Known))
       return std::nullopt;
     V.IsUnsigned = E->getType()->isUnsignedIntegerOrEnumerationType();
@@ -315,12 +319,9 @@ private:
       return Capacity > Offset ? Capacity - Offset : 0;
     }
     if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E)) {
-      const auto *Decay =
-          dyn_cast<ImplicitCastExpr>(Element->getBase()->IgnoreParens());
       uint64_t Capacity = capacityOf(Element->getBase());
-      if (Decay && Decay->getCastKind() == CK_ArrayToPointerDecay)
-        Capacity = std::min(
-            Capacity, sizeInBytes(Decay->getSubExpr()->getType(), Context));
+      if (const Expr *Array = getDecayedArray(Element->getBase()))
+        Capacity = std::min(Capacity, sizeInBytes(Array->getType(), Context));
       return capacityFrom(Capacity, Element->getIdx(), Element->getType());
     }
     if (const auto *U = dyn_cast<UnaryOperator>(E))
@@ -455,8 +456,6 @@ private:
 
   std::optional<Values> evaluateBuildingBlock(const CExpr &E) {
     StringRef Block = E.Operands[0]->Text;
-    const Values NonZero = {
-        {APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)}, true};
     // The automaton's built-in function WITHIN detects accesses outside a live
     // heap block. It never fails for an access to a variable, because a
     // variable cannot overlap a heap block.
@@ -492,7 +491,7 @@ private:
     if (N >= Bound.size())
       return std::nullopt;
     if (Known && (Block == "BASE" || Block == "INBOUNDS"))
-      return isInside(N) ? std::optional<Values>(NonZero) : std::nullopt;
+      return isInside(N) ? std::optional<Values>(positive()) : std::nullopt;
     if (Known && Block == "STRLEN") {
       const Expr *Object =
           capacityOfCapture(N) ? objectAt(Bound[N].E) : nullptr;
@@ -502,37 +501,28 @@ private:
       return std::nullopt;
     }
     if (Known && Block == "ROOM") {
-      Values Capacity = NonZero; // Only the lower bound is known.
+      Values Capacity = positive(); // Only the lower bound is known.
       Capacity.Range.Low = APInt(Bits, capacityOfCapture(N));
       return Capacity.Range.Low.isZero() ? std::nullopt
                                          : std::optional<Values>(Capacity);
     }
-    if (Block == "FITS" && Bound[0].IsConversion) {
-      Conversion FormBuilder;
-      if (!getConversion(Bound[0].E, Context, FormBuilder) ||
-          !isValuePreserving(FormBuilder, Context))
-        return std::nullopt;
-      return truth(false, true);
-    }
-    if (Block == "FITS") {
+    if (Block == "FITS" && Bound[0].E) {
+      Conversion C;
       Arith A;
-      if (!Bound[0].E || !ArithOf(Bound[0].E->IgnoreParenImpCasts(), A) ||
-          !alwaysFits(A, Context, Known))
-        return std::nullopt;
-      return truth(false, true);
+      A.ShiftIsValue = ShiftIsValue;
+      if (Bound[0].IsConversion
+              ? getConversion(Bound[0].E, Context, C) &&
+                    isValuePreserving(C, Context)
+              : getArith(Bound[0].E->IgnoreParenImpCasts(), Context, A) &&
+                    alwaysFits(A, Context, Known))
+        return truth(false, true);
     }
     if (Block == "ALIGNED" && Bound[N].E)
       return truth(getPointeeAlignment(Bound[N].E->getType(), Context) > 1,
                    true);
-    if (Block == "LENGTH") {
-      std::optional<APInt> Length =
-          Bound[N].E ? lengthOf(Bound[N].E, Context) : std::nullopt;
-      if (!Length)
-        return std::nullopt;
-      Values V;
-      V.Range = {Length->zext(Bits), Length->zext(Bits)};
-      return V;
-    }
+    if (Block == "LENGTH" && Bound[N].E)
+      if (const std::optional<APInt> Length = lengthOf(Bound[N].E, Context))
+        return Values{{Length->zext(Bits), Length->zext(Bits)}};
     if (Block == "WIDTH") {
       QualType Type = typeOfCapture(N, Bound, Context);
       if (Type.isNull() || !Type->isIntegralOrEnumerationType())
@@ -544,7 +534,7 @@ private:
 
   const Bindings &Bound;
   ASTContext &Context;
-  llvm::function_ref<bool(const Expr *, Arith &)> ArithOf;
+  const bool ShiftIsValue;
   const KnownValues *Known;
 };
 
@@ -578,15 +568,14 @@ std::optional<APInt> lengthOf(const Expr *E, const ASTContext &Context) {
 }
 
 bool holdsForAll(const CExpr &E, const Bindings &Bound, ASTContext &Context,
-                 llvm::function_ref<bool(const Expr *, Arith &)> ArithOf,
-                 const KnownValues *Known) {
+                 bool ShiftIsValue, const KnownValues *Known) {
   // Try the right operand of `&&` first, because an attempt to prove it usually
   // fails sooner.
   if (E.K == CExpr::Kind::Binary && E.Text == "&&")
-    return holdsForAll(*E.Operands[1], Bound, Context, ArithOf, Known) &&
-           holdsForAll(*E.Operands[0], Bound, Context, ArithOf, Known);
+    return holdsForAll(*E.Operands[1], Bound, Context, ShiftIsValue, Known) &&
+           holdsForAll(*E.Operands[0], Bound, Context, ShiftIsValue, Known);
   std::optional<Values> V =
-      Evaluator(Bound, Context, ArithOf, Known).evaluate(E);
+      Evaluator(Bound, Context, ShiftIsValue, Known).evaluate(E);
   return V && !Evaluator::mayBeZero(*V);
 }
 

@@ -15,19 +15,16 @@
 
 #include "product/Product.h"
 #include "support/Fits.h"
-#include "llvm/ADT/STLFunctionalExtras.h"
 #include <optional>
 
 namespace transver {
 
 /// Returns true if \p E, a condition that an automaton asserts, holds for all
-/// possible values of \p Bound, the operands that the pattern captured. \p
-/// ArithOf decomposes an arithmetic operation, as getArith() does with the
-/// current options. \p Known holds the results of the value analysis just
-/// before the operation, and may be null.
+/// possible values of \p Bound, the operands that the pattern captured. For
+/// \p ShiftIsValue, see Arith. \p Known holds the results of the value analysis
+/// just before the operation, and may be null.
 bool holdsForAll(const CExpr &E, const Bindings &Bound,
-                 clang::ASTContext &Context,
-                 llvm::function_ref<bool(const clang::Expr *, Arith &)> ArithOf,
+                 clang::ASTContext &Context, bool ShiftIsValue,
                  const KnownValues *Known);
 
 /// Returns true if \p Call has a literal format string and all pointers among

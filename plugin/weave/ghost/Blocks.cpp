@@ -159,11 +159,6 @@ bool Blocks::tracksOneBlock() const {
          !Unit.Opts.Explain;
 }
 
-bool Blocks::anyChecksLeaks() const {
-  return llvm::any_of(Unit.Automata,
-                      [](const Automaton *A) { return checksLeaks(*A); });
-}
-
 Codes Blocks::linesOf(const c::Fixed &File, StringRef Part, const Set &S,
                       ArrayRef<c::Substitution> More) const {
   auto Substitutions = holesOfSet(S.Stem, isSequentialized(), Unit);
@@ -344,6 +339,8 @@ Codes Blocks::prologue() {
       Texts.push_back(
           (S.K == Kind::OneBlock ? SortedC : AllBlocksC)
               .part("all", holesOfSet(S.Stem, isSequentialized(), Unit)));
+  if (isWatched() && !Functions.empty())
+    Texts.push_back(watchedDefinitions(Unit));
   return Texts;
 }
 

@@ -63,9 +63,6 @@ public:
   /// function.
   llvm::ArrayRef<Code> rootFunctions(llvm::StringRef Keyword);
 
-  /// Returns true if any automaton checks for leaks.
-  bool anyChecksLeaks() const;
-
   /// A global variable from which the leak check searches for reachable blocks.
   struct Global {
     std::string Name;
@@ -85,10 +82,6 @@ public:
 
   /// Returns true if AddressSanitizer implements the sets (Watched.h).
   bool isWatched() const { return Unit.Opts.IsPart; }
-
-  /// Returns true if the instrumentation uses any operation on a set of blocks,
-  /// that is, function() has been called.
-  bool isUsed() const { return !Functions.empty(); }
 
   /// Returns true if leak checking tracks a single block instead of a table.
   bool tracksOneBlock() const;

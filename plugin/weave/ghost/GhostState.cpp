@@ -69,7 +69,7 @@ GhostState::GhostState(UnitWeave &Unit, UnitCFAs &CFAs) : Unit(Unit) {
     Handlers.emplace(Unit, CFAs);
   if (Any(usesAssigned))
     Unit.Flags = &Flags;
-  if (!Sets.isWatched() && Sets.anyChecksLeaks())
+  if (!Sets.isWatched() && Any(checksLeaks))
     RootsOf.emplace(Unit, CFAs, Sets);
   if (Any([&](const Automaton &A) { return Sets.missesArrays(A); }) &&
       !Pointed.emplace(Unit, CFAs).empty())
@@ -98,8 +98,6 @@ Codes GhostState::epilogue() {
 
 Codes GhostState::prologue() {
   Codes Lines = Sets.prologue();
-  if (Sets.isWatched() && Sets.isUsed())
-    Lines.push_back(watchedDefinitions(Unit));
   Lines.append(Elements.prologue());
   if (Handlers)
     Lines.append(Handlers->Prologue);

@@ -7,6 +7,7 @@
 #include "support/Types.h"
 #include "weave/unit/UnitWeave.h"
 #include "clang/AST/Decl.h"
+#include "llvm/ADT/MapVector.h"
 
 using namespace clang;
 
@@ -96,8 +97,6 @@ Code explainFunctions(bool Defined, const ASTContext &Context) {
   return c::list(Lines, "\n");
 }
 
-/// Returns true if a stub with return type \p T can return 0 or nothing.
-bool takesZero(QualType T) { return T->isVoidType() || T->isScalarType(); }
 
 } // namespace
 
@@ -144,9 +143,8 @@ void addNativeRuntime(const RuntimeParts &Used, const ASTContext &Context,
   if (Used.Error && Used.Choose && Used.Configurations)
     Prologue.push_back(nativePart("configurations", Context).str());
   constexpr const char *Assume = "__VERIFIER_assume";
-  bool DefinesAssume = false, NeedsExit = false;
-  llvm::StringMap<const FunctionDecl *> Last;
-  std::vector<StringRef> Order;
+  bool NeedsExit = false;
+  llvm::MapVector<StringRef, const FunctionDecl *> Last;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->getIdentifier() || Fresh.isRenamed(F->getName()) ||
@@ -154,8 +152,7 @@ void addNativeRuntime(const RuntimeParts &Used, const ASTContext &Context,
       continue;
     if (F->getName() == Assume ||
         compat::startsWith(F->getName(), "__VERIFIER_nondet_"))
-      if (Last.insert_or_assign(F->getName(), F).second)
-        Order.push_back(F->getName());
+      Last[F->getName()] = F;
   }
   const Code Ends =
       c::statements(Context.getLangOpts().Freestanding
@@ -163,12 +160,12 @@ void addNativeRuntime(const RuntimeParts &Used, const ASTContext &Context,
                           "__transver_rt__exit(0); "
                           "__builtin_trap(); }"
                         : "if (!__transver_p0) __transver_rt__exit(0);");
-  for (StringRef Name : Order) {
-    const FunctionDecl &F = *Last[Name];
-    bool IsAssume = Name == Assume;
-    if (IsAssume)
-      DefinesAssume = true; // Either the input or the code below defines it.
-    if (F.isDefined() || !takesZero(F.getReturnType()) ||
+  for (const auto &[Name, Declared] : Last) {
+    const FunctionDecl &F = *Declared;
+    const QualType Result = F.getReturnType();
+    const bool IsAssume = Name == Assume;
+    // A stub can return only 0 or nothing.
+    if (F.isDefined() || !(Result->isVoidType() || Result->isScalarType()) ||
         (!F.isReferenced() && !(IsAssume && Used.Assume)))
       continue;
     if (IsAssume && F.hasPrototype() &&
@@ -178,12 +175,12 @@ void addNativeRuntime(const RuntimeParts &Used, const ASTContext &Context,
     NeedsExit |= IsAssume;
     const Code Body =
         c::sequence({IsAssume ? Ends : Code(),
-                     F.getReturnType()->isVoidType() ? "" : "return 0"});
+                     Result->isVoidType() ? "" : "return 0"});
     const Code Defined = defineAsDeclared(
         F, Name, Body, IsAssume ? "int __transver_p0" : "void");
     Epilogue.push_back(Fresh.renamed(c::list({Weak, Defined}, " ").str()));
   }
-  if (Used.Assume && !DefinesAssume) {
+  if (Used.Assume && !Last.count(Assume)) {
     NeedsExit = true;
     Epilogue.push_back(c::statements("$0 void $1(int __transver_p0) { $2 }",
                                      Weak, Assume, Ends)

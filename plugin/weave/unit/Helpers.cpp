@@ -20,7 +20,7 @@ Code Helpers::function(StringRef Stem, const Code &ResultType,
   Code &Name = Known[Named(Stem).str()];
   if (Name.empty()) {
     Name = Fresh.fresh(Stem);
-    newLine(Named(Name));
+    Edits.insertLine(Places.back(), Named(Name));
   }
   return Name;
 }
@@ -29,7 +29,8 @@ Code Helpers::type(function_ref<std::string(StringRef)> Declare) {
   Code &Name = Known[Declare("type")];
   if (Name.empty()) {
     Name = Fresh.fresh("type");
-    newLine(c::statements("typedef $0;", Declare(Name.text())));
+    Edits.insertLine(Places.back(),
+                     c::statements("typedef $0;", Declare(Name.text())));
   }
   return Name;
 }
@@ -50,7 +51,7 @@ StringSet<> Helpers::names() const {
 void Helpers::line(ArrayRef<Code> Declarations) {
   for (const Code &Each : Declarations)
     if (const std::string Text = Each.str(); Known.try_emplace(Text).second)
-      newLine(Text);
+      Edits.insertLine(Places.back(), Text);
 }
 
 } // namespace transver

@@ -43,11 +43,6 @@ public:
   /// Inserts each of \p Declarations as a line, unless it was inserted before.
   void line(llvm::ArrayRef<Code> Declarations);
 
-  /// Inserts a line without checking for duplicates or remembering it.
-  void newLine(const Code &Declaration) {
-    Edits.insertLine(Places.back(), Declaration);
-  }
-
   /// Returns the generated names that the definitions mention.
   llvm::StringSet<> names() const;
 

@@ -13,8 +13,6 @@ using namespace clang;
 
 namespace transver {
 
-Names::Names(const TokenBuffer &Tokens) : Tokens(Tokens) {}
-
 bool Names::isUsed(StringRef Name) const {
   if (Generated.contains(Name))
     return true;
@@ -146,8 +144,13 @@ bool isVariableElsewhere(StringRef Name, const ASTContext &Context) {
   return V && V->hasExternalStorage() && !V->hasDefinition();
 }
 
+/// Finds the occurrences of some names.
+struct OccurrenceFinder : Visitor {
+  std::vector<std::pair<SourceLocation, StringRef>> Places;
+};
+
 /// Collects every occurrence of the label `ERROR`.
-class LabelFinder : public Visitor {
+class LabelFinder : public OccurrenceFinder {
 public:
   bool VisitLabelStmt(LabelStmt *S) override {
     return add(S->getDecl(), S->getIdentLoc());
@@ -161,19 +164,18 @@ public:
   bool VisitLabelDecl(LabelDecl *D) override {
     return add(D, D->getLocation());
   }
-  std::vector<SourceLocation> Places;
 
 private:
   bool add(const LabelDecl *D, SourceLocation Loc) {
     if (D->getIdentifier() && D->getName() == "ERROR")
-      Places.push_back(Loc);
+      Places.push_back({Loc, D->getName()});
     return true;
   }
 };
 
 /// Collects the occurrences of variables, enumerators and typedefs whose name
 /// conflicts with a function that the instrumentation calls (CalledFunctions).
-class OtherUseFinder : public Visitor {
+class OtherUseFinder : public OccurrenceFinder {
 public:
   bool VisitVarDecl(VarDecl *D) override { return add(D, D->getLocation()); }
   bool VisitEnumConstantDecl(EnumConstantDecl *D) override {
@@ -188,7 +190,6 @@ public:
   bool VisitTypedefTypeLoc(TypedefTypeLoc T) override {
     return add(T.getTypePtr()->getDecl(), T.getNameLoc());
   }
-  std::vector<std::pair<SourceLocation, StringRef>> Places;
 
 private:
   bool add(const NamedDecl *D, SourceLocation Loc) {
@@ -221,6 +222,8 @@ void renameToken(TokenIndex I, StringRef New, Names &Fresh, EditSet &Edits) {
 void renameIdentifiers(const llvm::StringMap<std::string> &NewNames,
                        const TokenBuffer &Tokens, Names &Fresh,
                        EditSet &Edits) {
+  if (NewNames.empty())
+    return;
   const IdentifierTable &Known = Tokens.preprocessor().getIdentifierTable();
   llvm::SmallDenseMap<const IdentifierInfo *, StringRef> NewNameOf;
   // A 64-bit Bloom filter rejects most tokens without a map lookup.
@@ -259,21 +262,23 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
   auto IsElsewhere = [&](StringRef Name) {
     return IsPart && KeepLibrary && isVariableElsewhere(Name, Context);
   };
-  if (llvm::any_of(CalledFunctions,
-                   [&](const char *Name) { return Fresh.isUsed(Name); })) {
-    OtherUseFinder Finder;
+  const auto RenameFound = [&](OccurrenceFinder &&Finder, bool IsLabel) {
     Finder.TraverseDecl(Context.getTranslationUnitDecl());
-    llvm::StringMap<std::string> Others;
+    llvm::StringMap<std::string> Chosen;
     for (const auto &[Loc, Name] : Finder.Places) {
       TokenIndex I = Tokens.indexOf(Loc);
-      if (I == Tokens.size() || Fresh.isRenamed(I) || IsElsewhere(Name))
+      if (I == Tokens.size() || Fresh.isRenamed(I) ||
+          (!IsLabel && IsElsewhere(Name)))
         continue;
-      std::string &New = Others[Name];
+      std::string &New = Chosen[Name];
       if (New.empty())
         New = Fresh.fresh(("own_" + Name).str());
       renameToken(I, New, Fresh, Edits);
     }
-  }
+  };
+  if (llvm::any_of(CalledFunctions,
+                   [&](const char *Name) { return Fresh.isUsed(Name); }))
+    RenameFound(OtherUseFinder(), /*IsLabel=*/false);
   llvm::StringMap<std::string> NewNames;
   auto Consider = [&](StringRef Name) {
     if (KeepUnused && llvm::is_contained(LibraryErrors, Name) &&
@@ -300,24 +305,11 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
   // functions must call the C library's `abort`.
   if (isInternal("abort", Context))
     Consider("abort");
-  bool HasErrorLabel = Fresh.isUsed("ERROR");
-  if (NewNames.empty() && !HasErrorLabel)
+  renameIdentifiers(NewNames, Tokens, Fresh, Edits);
+  if (Fresh.isUsed("ERROR"))
+    RenameFound(LabelFinder(), /*IsLabel=*/true);
+  if (NewNames.empty())
     return;
-  if (!NewNames.empty())
-    renameIdentifiers(NewNames, Tokens, Fresh, Edits);
-  if (HasErrorLabel) {
-    LabelFinder Finder;
-    Finder.TraverseDecl(Context.getTranslationUnitDecl());
-    std::string Label;
-    for (SourceLocation Loc : Finder.Places) {
-      TokenIndex I = Tokens.indexOf(Loc);
-      if (I == Tokens.size() || Fresh.isRenamed(I))
-        continue;
-      if (Label.empty())
-        Label = Fresh.fresh("own_ERROR");
-      renameToken(I, Label, Fresh, Edits);
-    }
-  }
   llvm::DenseSet<const FunctionDecl *> Done;
   for (const ValueDecl *D : getLinkedDecls(Context)) {
     const auto *F = dyn_cast<FunctionDecl>(D);
@@ -339,36 +331,6 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
       (Fresh.isRenamed("abort") || !functionNamed("abort", Context) ||
        functionNamed("abort", Context)->getLocation().isInvalid()))
     Epilogue.insert(Epilogue.begin(), "extern void abort(void);");
-}
-
-TokenIndex findFirstAssertion(const ASTContext &Context,
-                              const TokenBuffer &Tokens) {
-  const FunctionDecl *F = functionNamed(LibraryErrors[0], Context),
-                     *Abort = functionNamed("abort", Context);
-  if (!F || !F->isReferenced() || F->hasBody() ||
-      (Abort && !Abort->getBuiltinID()))
-    return Tokens.size();
-  const SourceManager &SM = Context.getSourceManager();
-  TokenIndex I = Tokens.indexOf(F->getMostRecentDecl()->getLocation());
-  if (!F->getMostRecentDecl()->getLexicalDeclContext()->isTranslationUnit() ||
-      I == Tokens.size())
-    return Tokens.size();
-  while (++I < Tokens.size())
-    if (nameOf(Tokens[I]) == F->getIdentifier() &&
-        SM.isWrittenInMainFile(SM.getExpansionLoc(Tokens[I].getLocation())))
-      break;
-  return I;
-}
-
-bool isUsableAsErrorFunction(StringRef Name, const ASTContext &Context) {
-  bool Found = false;
-  for (const NamedDecl *D : lookupGlobal(Name, Context)) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || F->getNumParams() || F->isVariadic() || F->hasBody())
-      return false;
-    Found = true;
-  }
-  return Found;
 }
 
 /// Replaces `_Complex __float128` by a typedef that uses the `mode` attribute,
@@ -409,8 +371,6 @@ void renameForeignKeywords(ASTContext &Context, const TokenBuffer &Tokens,
         Fresh.isUsed(Name))
       NewNames[Name] = Fresh.fresh(Name);
   }
-  if (NewNames.empty())
-    return;
   renameIdentifiers(NewNames, Tokens, Fresh, Edits);
 }
 

@@ -25,7 +25,7 @@ namespace transver {
 /// Generates fresh identifiers and records which input identifiers are renamed.
 class Names {
 public:
-  explicit Names(const TokenBuffer &Tokens);
+  explicit Names(const TokenBuffer &Tokens) : Tokens(Tokens) {}
 
   /// Returns `__transver_` followed by \p Stem, with a numeric suffix if the
   /// unit or an earlier call already uses that name.
@@ -86,19 +86,8 @@ void renameOwnErrors(clang::ASTContext &Context, const TokenBuffer &Tokens,
                      bool KeepAssertions, llvm::StringRef Kept, EditSet &Edits,
                      std::vector<std::string> &Epilogue, bool KeepUnused);
 
-/// Returns the first token of the main file from which on a macro can follow each
-/// call of the C library's assertion function with `abort()`, or the end of the unit.
-TokenIndex findFirstAssertion(const clang::ASTContext &Context,
-                              const TokenBuffer &Tokens);
-
 /// Returns true if \p Name is a function that only system headers declare.
 bool isSystemFunction(llvm::StringRef Name, const clang::ASTContext &Context);
-
-/// Returns true if the input declares \p Name as a function without parameters
-/// and does not define it, so that the instrumentation can call it to report an
-/// error.
-bool isUsableAsErrorFunction(llvm::StringRef Name,
-                             const clang::ASTContext &Context);
 
 /// Renames types that are keywords in other front ends. For example, system
 /// headers define `_Float32` as a typedef for Clang, which GCC-compatible

@@ -12,6 +12,9 @@ using namespace clang;
 
 namespace transver {
 
+/// Source excerpts are truncated to this many tokens.
+constexpr unsigned MaxShownTokens = 24;
+
 /// Describes the branch of a condition or switch that \p Op takes.
 static std::string describeBranch(const Operation &Op,
                                   const std::string &Condition) {
@@ -39,6 +42,11 @@ static std::string firstTokens(const Stmt *Node, const TokenBuffer &Tokens,
   TokenRange R = RangeOf.of(Node);
   R.End = std::min(R.End, R.Begin + MaxShownTokens);
   return Tokens.text(R);
+}
+
+std::string excerptOf(const Stmt *Node, const UnitWeave &Unit) {
+  return firstTokens(Node, Unit.Tokens, Unit.RangeOf) +
+         (Unit.RangeOf.of(Node).size() > MaxShownTokens ? " ..." : "");
 }
 
 std::string describeOperation(const Operation &Op, const TokenBuffer &Tokens,
@@ -161,14 +169,9 @@ std::string describeSite(const Site &S, const FunctionDecl &F,
            std::to_string(Place.getLine()) + ":" +
            std::to_string(Place.getColumn()) + ": ";
   Text += Unit.Names[S.Automaton];
-  if (!S.Statement && S.E->Op.Node && isa<Expr>(S.E->Op.Node)) {
-    TokenRange R = Unit.RangeOf.of(S.E->Op.Node);
-    bool Short = R.size() <= MaxShownTokens;
-    if (!Short)
-      R.End = R.Begin + MaxShownTokens;
-    if (!R.empty())
-      Text += ": " + Unit.Tokens.text(R) + (Short ? "" : " ...");
-  }
+  if (!S.Statement && isa_and_nonnull<Expr>(S.E->Op.Node) &&
+      !Unit.RangeOf.of(S.E->Op.Node).empty())
+    Text += ": " + excerptOf(S.E->Op.Node, Unit);
   return Unit.isMonitor() ? Text + describeCaptures(S, Unit) : Text;
 }
 

@@ -14,8 +14,8 @@
 
 namespace transver {
 
-/// Source excerpts are truncated to this many tokens.
-constexpr unsigned MaxShownTokens = 24;
+/// Returns the source of \p Node, which ends with ` ...` if it is truncated.
+std::string excerptOf(const clang::Stmt *Node, const UnitWeave &Unit);
 
 /// Sets the file, line and column of \p P to the presumed location of \p Loc.
 /// Leaves \p P unchanged if that location is invalid.

@@ -81,14 +81,6 @@ private:
   unsigned Used = 0;
 };
 
-/// The coverage goals of a unit, numbered from 1.
-struct Goals {
-  unsigned Count = 0;
-  /// For each goal, whether the function that marks it as reached is already
-  /// defined.
-  llvm::BitVector Defined;
-};
-
 /// State for detecting the end of the program.
 struct ProgramEnd {
   /// The ghost variable that counts the active calls of `main`.
@@ -137,7 +129,7 @@ struct UnitWeave {
   /// The source text of each automaton that the user wrote.
   llvm::DenseMap<const Automaton *, const SourceText *> TextOf{};
   OriginMarks *Marks = nullptr; ///< Set only to locate an error (Origins.h).
-  Goals AllGoals = {};
+  unsigned NumGoals = 0;        ///< The coverage goals are numbered from 1.
   ProgramEnd End = {};
   llvm::DenseMap<const Transition *, UsedCaptures> Captures{};
   /// The functions that callOverflows() has defined, by operation and operand types.

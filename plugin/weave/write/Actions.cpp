@@ -53,16 +53,17 @@ Code conditionOf(Firing &F, const CExpr &E, const CStmt &Then) {
   return Due.empty() ? Text : c::quote("($0) || $1", Text, Due);
 }
 
-/// Returns the automaton variable that \p E assigns, or an empty string.
-StringRef assignedBy(const CExpr &E, const Ghosts &G) {
+/// Returns the event for the automaton variable that \p E assigns, if any.
+Code emitAssignedEvent(Firing &F, const CExpr &E) {
   const bool Assigns =
       (E.K == CExpr::Kind::Binary && isAssignmentOperator(E.Text)) ||
       ((E.K == CExpr::Kind::Prefix || E.K == CExpr::Kind::Postfix) &&
        (E.Text == "++" || E.Text == "--"));
   return Assigns && E.Operands[0]->K == CExpr::Kind::Name &&
-                 G.Locals.count(E.Operands[0]->Text)
-             ? E.Operands[0]->Text
-             : StringRef();
+                 F.G.Locals.count(E.Operands[0]->Text) &&
+                 !isLivenessCounter(E.Operands[0]->Text)
+             ? emitEvent(F, "assigned", E.Operands[0]->Text)
+             : Code();
 }
 
 Code translateStmt(Firing &F, const CStmt &S) {
@@ -70,8 +71,8 @@ Code translateStmt(Firing &F, const CStmt &S) {
   case CStmt::Kind::Expression: {
     if (!isSave(F, *S.Expr))
       return c::sequence({markEffect(F, S.Range, F.effect(*S.Expr)),
-                          emitAssignedEvent(F, assignedBy(*S.Expr, F.G))});
-    const Code Save = c::sequence({F.effect(*S.Expr), emitSavedEvent(F)});
+                          emitAssignedEvent(F, *S.Expr)});
+    const Code Save = c::sequence({F.effect(*S.Expr), emitEvent(F, "saved")});
     return Save.empty() ? c::block({}) : Save;
   }
   case CStmt::Kind::Block: {
@@ -224,7 +225,7 @@ Code translateStateChange(Firing &F, unsigned To, ArrayRef<unsigned> From) {
     return c::sequence(Steps);
   const Code &State = F.G.State;
   const Code Event =
-      IsState ? emitEnteredEvent(F, F.A.States[To].Name) : Code();
+      IsState ? emitEvent(F, "entered", F.A.States[To].Name) : Code();
   if (!llvm::is_contained(From, To))
     Steps.push_back(Event);
   else if (!Event.empty() && !State.empty())

@@ -71,18 +71,6 @@ Code nameOfAutomaton(const Firing &F) {
   return c::literal(F.Unit.Names[F.S.Automaton]);
 }
 
-/// Returns a call of the runtime function \p Function that records an event at
-/// the current source location, or empty code without explain=yes. \p Name is
-/// the affected variable or state of the automaton, and may be empty.
-Code emitEvent(Firing &F, StringRef Function, StringRef Name) {
-  if (!F.Unit.Opts.Explain)
-    return {};
-  return callRuntime(F, Function,
-                     {nameOfAutomaton(F),
-                      Name.empty() ? Code() : c::literal(Name),
-                      placeOfSite(F)});
-}
-
 /// Returns operand \p E with its implicit arithmetic conversion made explicit.
 Code convertedOperand(const Firing &F, const Expr *E) {
   const ASTContext &Context = F.Context;
@@ -109,12 +97,10 @@ Code emitLocalValue(Firing &F, const Local &L, const Code &Ghost) {
                              "short",    "int",   "long",     "signed",
                              "unsigned", "_Bool", "float",    "double"};
   bool IsUnsigned = false, IsFloating = false;
-  llvm::SmallVector<StringRef, 4> Tokens;
-  StringRef(L.Prefix).split(Tokens, ' ', -1, /*KeepEmpty=*/false);
-  for (StringRef Word : Tokens) {
+  for (StringRef Word : llvm::split(L.Prefix, ' ')) {
     IsUnsigned |= Word == "unsigned" || Word == "_Bool";
     IsFloating |= Word == "double" || Word == "float";
-    if (!llvm::is_contained(Known, Word))
+    if (!Word.empty() && !llvm::is_contained(Known, Word))
       return {}; // The type may be a struct, which cannot be printed.
   }
   if (IsFloating)
@@ -379,12 +365,8 @@ Code placeArguments(SourceLocation Where, const UnitWeave &Unit) {
 
 std::string sourceOf(const Expr *E, const UnitWeave &Unit) {
   const Expr *Bare = E->IgnoreImplicit();
-  TokenRange R = Unit.RangeOf.of(Bare);
-  bool Short = R.size() <= MaxShownTokens;
-  if (!Short)
-    R.End = R.Begin + MaxShownTokens;
-  std::string Text = withCalleesRestored(
-      stripSignalPoints(Unit.Tokens.text(R) + (Short ? "" : " ...")));
+  std::string Text =
+      withCalleesRestored(stripSignalPoints(excerptOf(Bare, Unit)));
   return isPrimary(*Bare) ? Text : c::parens(Text).str();
 }
 
@@ -456,17 +438,14 @@ Code emitExplainedViolation(Firing &F, const Action *Assertion) {
   return emitExplainedError(F, std::move(Reason.Values), Phrase);
 }
 
-Code emitAssignedEvent(Firing &F, StringRef Variable) {
-  return Variable.empty() || isLivenessCounter(Variable)
-             ? Code()
-             : emitEvent(F, "assigned", Variable);
+Code emitEvent(Firing &F, StringRef Event, StringRef Name) {
+  if (!F.Unit.Opts.Explain)
+    return {};
+  return callRuntime(F, Event,
+                     {nameOfAutomaton(F),
+                      Name.empty() ? Code() : c::literal(Name),
+                      placeOfSite(F)});
 }
-
-Code emitEnteredEvent(Firing &F, StringRef State) {
-  return emitEvent(F, "entered", State);
-}
-
-Code emitSavedEvent(Firing &F) { return emitEvent(F, "saved", ""); }
 
 Code emitIterationEvent(Firing &F) {
   const bool Compares = F.Unit.Opts.Explain && F.shadowed() &&

@@ -40,13 +40,8 @@ Code emitExplainedError(Firing &F, Codes Values, llvm::StringRef Phrase);
 
 // Calls that record events in the runtime. All are empty without explain=yes.
 
-/// Returns a call that tells the runtime about an assignment to the automaton
-/// variable \p Variable. Returns empty code if \p Variable is empty.
-Code emitAssignedEvent(Firing &F, llvm::StringRef Variable);
-Code emitEnteredEvent(Firing &F, llvm::StringRef State);
-/// Returns a call that tells the runtime that the program state was saved for
-/// later comparison.
-Code emitSavedEvent(Firing &F);
+/// Returns a call that tells the runtime that the automaton has `assigned` its variable \p Name, `entered` its state \p Name, or `saved` the program state.
+Code emitEvent(Firing &F, llvm::StringRef Event, llvm::StringRef Name = "");
 /// Returns a call that tells the runtime about a new loop iteration. Returns
 /// empty code unless the current transition F.Alt compares the program state
 /// with its saved copy.

@@ -45,7 +45,6 @@ Code Operands::textOf(const Expr *E) const {
   if (R.empty()) {
     llvm::raw_string_ostream OS(Text);
     Bare->printPretty(OS, nullptr, Unit.Context.getPrintingPolicy());
-    OS.flush();
     Text = Unit.Fresh.renamed(std::move(Text));
   }
   return isPrimary(*Bare) ? Text : c::parens(Text);

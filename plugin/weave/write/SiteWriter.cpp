@@ -74,10 +74,6 @@ Code SiteWriter::statement(const Site &S) {
   return c::statements("/* $0 */ $1", Unit.Names[S.Automaton], Text);
 }
 
-Code SiteWriter::call(const Site &S, const OperandText &Text) {
-  return write(S, Text, true);
-}
-
 Codes SiteWriter::statements(ArrayRef<const Site *> Sites) {
   Codes All;
   for (const Site *S : Sites)
@@ -161,16 +157,10 @@ Code SiteWriter::goal(Firing &F) {
                      F, {}, "goal " + std::to_string(Number) + " is reached")
                : Unit.Prims.error(F.where());
   const std::string Name = "__transver_goal_" + std::to_string(Number);
-  llvm::BitVector &Defined = Unit.AllGoals.Defined;
-  if (Number >= Defined.size())
-    Defined.resize(2 * Number);
-  if (!Defined.test(Number)) {
-    Defined.set(Number);
-    if (Unit.Fresh.isUsed(Name))
-      F.problem(
-          "the name of the function generated for this goal is already in use");
-    Unit.Shared.newLine(c::statements("static void $0(void) {}", Name));
-  }
+  if (Unit.Fresh.isUsed(Name))
+    F.problem(
+        "the name of the function generated for this goal is already in use");
+  Unit.Shared.line(c::statements("static void $0(void) {}", Name));
   return c::call(Name);
 }
 

@@ -43,7 +43,9 @@ public:
   /// Returns the instrumentation for the site \p S as a void expression. The
   /// result is empty if the site has no effect or cannot be instrumented. \p
   /// Text, if given, returns the C code for the operands.
-  Code call(const Site &S, const OperandText &Text = nullptr);
+  Code call(const Site &S, const OperandText &Text = nullptr) {
+    return write(S, Text, /*IsCall=*/true);
+  }
 
   /// Generate the code of several sites as statements or as expressions,
   /// omitting empty results. The report lists the sites as instrumented; \p
