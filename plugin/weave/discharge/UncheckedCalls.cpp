@@ -71,11 +71,12 @@ UncheckedCalls::UncheckedCalls(ASTContext &Context, bool IsOpen)
     forEachIn(Body, [&](const Stmt *S) {
       collectDiscardedCalls(S, Values, Discarded);
       if (const auto *Name = dyn_cast<DeclRefExpr>(S);
-          Name && isa<FunctionDecl>(Name->getDecl()) && !Discarded.count(S))
-        ResultIsUsed.insert(Name->getDecl()->getCanonicalDecl());
-      if (const auto *Name = dyn_cast<DeclRefExpr>(S);
-          Name && isa<FunctionDecl>(Name->getDecl()) && !Callees.count(S))
-        FunctionAddresses.push_back(Name);
+          Name && isa<FunctionDecl>(Name->getDecl())) {
+        if (!Discarded.count(S))
+          ResultIsUsed.insert(Name->getDecl()->getCanonicalDecl());
+        if (!Callees.count(S))
+          FunctionAddresses.push_back(Name);
+      }
       const auto *Call = dyn_cast<CallExpr>(S);
       if (Call)
         Callees.insert(Call->getCallee()->IgnoreParenImpCasts());
@@ -97,19 +98,19 @@ LocatedReason UncheckedCalls::findInvalidAccess() const {
              E->IgnoreParenCasts()->isNullPointerConstant(
                  Context, Expr::NPC_NeverValueDependent);
     };
-    const char *Reason = nullptr;
     if (checkFormatArguments(*Call) == FormatMatch::InvalidPointer)
-      Reason = MismatchedFormat;
-    else if (has(F, Trait::NeedsSentinel) &&
-             llvm::none_of(Call->arguments(), IsNull))
-      Reason = "the arguments may not end with a null pointer";
-    else if (externalOf(F) == External::Jumps && !has(F, Trait::ReturnsTwice))
-      Reason = "whether the target of longjmp() is still active is not checked";
-    else if (hasUnknownMemoryEffects(F))
-      Reason =
-          "the accesses of a library function without a model are not checked";
-    if (Reason)
-      return LocatedReason(Reason, Call->getExprLoc(), Context);
+      return at(Call, MismatchedFormat);
+    if (has(F, Trait::NeedsSentinel) &&
+        llvm::none_of(Call->arguments(), IsNull))
+      return at(Call, "the arguments may not end with a null pointer");
+    if (externalOf(F) == External::Jumps && !has(F, Trait::ReturnsTwice))
+      return at(
+          Call,
+          "whether the target of longjmp() is still active is not checked");
+    if (hasUnknownMemoryEffects(F))
+      return at(
+          Call,
+          "the accesses of a library function without a model are not checked");
   }
   const Expr *Data = nullptr;
   for (const FunctionDecl *F : Functions)
@@ -120,8 +121,7 @@ LocatedReason UncheckedCalls::findInvalidAccess() const {
             From->isObjectPointerType() || From->isArrayType())
           Data = Cast;
     });
-  return Data ? LocatedReason("a pointer to data may be called",
-                              Data->getExprLoc(), Context)
+  return Data ? at(Data, "a pointer to data may be called")
               : findOverlappingCopy();
 }
 
@@ -145,8 +145,7 @@ LocatedReason UncheckedCalls::findOverlappingCopy() const {
     });
   for (const Expr *Copy : Copies)
     if (Placed.count(Copy->getType()->getAsRecordDecl()))
-      return LocatedReason("the structs of this assignment may overlap",
-                           Copy->getExprLoc(), Context);
+      return at(Copy, "the structs of this assignment may overlap");
   return "";
 }
 
@@ -177,9 +176,8 @@ LocatedReason UncheckedCalls::findIgnoredPointer() const {
       if (P->getType()->isObjectPointerType() &&
           !Context.hasSameUnqualifiedType(P->getType(), Context.VoidPtrTy) &&
           !P->isReferenced() && !isEvidentPointer(Argument, Context))
-        return LocatedReason("the model of '" + Model->getName() +
-                                 "' does not check this argument",
-                             Argument->getExprLoc(), Context);
+        return at(Argument, "the model of '" + Model->getName() +
+                                "' does not check this argument");
   }
   return "";
 }
@@ -203,9 +201,8 @@ LocatedReason UncheckedCalls::findKeptLibraryString(
         (has(F, Trait::ReturnsString) || F.getName() == "setlocale") &&
         ResultIsUsed.count(F.getCanonicalDecl()) && !OnlyPrinted.count(Call) &&
         (NumCalls[F.getCanonicalDecl()] > 1 || MayWrite()))
-      return LocatedReason("the result of '" + F.getName() +
-                               "' may be modified, or used after the next call",
-                           Call->getExprLoc(), Context);
+      return at(Call, "the result of '" + F.getName() +
+                          "' may be modified, or used after the next call");
   return "";
 }
 
@@ -224,7 +221,7 @@ static bool mayReturnWithoutValue(const FunctionDecl &F) {
 LocatedReason UncheckedCalls::findMissingValue() const {
   for (const CallExpr *Call : LibraryCalls)
     if (checkFormatArguments(*Call) != FormatMatch::Matches)
-      return LocatedReason(MismatchedFormat, Call->getExprLoc(), Context);
+      return at(Call, MismatchedFormat);
   for (const FunctionDecl *F : Functions)
     if (ResultIsUsed.count(F->getCanonicalDecl()) && mayReturnWithoutValue(*F))
       return LocatedReason("'" + F->getName() + "' may return without a value",
@@ -315,9 +312,7 @@ LocatedReason UncheckedCalls::findEmptyArray(const KnownValues *Known,
         forEachArraySize(Cast->getType(), Context, Check);
     });
   }
-  return Found ? LocatedReason("the length of an array may not be positive",
-                               Found->getExprLoc(), Context)
-               : "";
+  return at(Found, "the length of an array may not be positive");
 }
 
 LocatedReason UncheckedCalls::findUncheckedExtent() const {
@@ -339,9 +334,9 @@ LocatedReason UncheckedCalls::findUncheckedExtent() const {
               cast<RecordDecl>(Member->getMemberDecl()->getDeclContext())
                   ->fields(),
               [](const FieldDecl *F) { return F->getType()->isBooleanType(); }))
-        return LocatedReason(
-            "a write past this member may leave an invalid value in the next",
-            Member->getExprLoc(), Context);
+        return at(
+            Member,
+            "a write past this member may leave an invalid value in the next");
     }
   // With larger elements, even a 32-bit offset can exceed the address space.
   constexpr uint64_t MaxElementSize = 1 << 14;
@@ -354,10 +349,7 @@ LocatedReason UncheckedCalls::findUncheckedExtent() const {
           sizeInBytes(B->getType()->getPointeeType(), Context) > MaxElementSize)
         Found = B;
     });
-  return Found ? LocatedReason(
-                     "the offset of a very large element is not checked",
-                     Found->getExprLoc(), Context)
-               : "";
+  return at(Found, "the offset of a very large element is not checked");
 }
 
 /// Returns true if \p Call may stop the process or wait for a file lock. The
@@ -394,10 +386,9 @@ static bool mayPassFunction(const Expr &Argument, const ValueDecl *F) {
 LocatedReason UncheckedCalls::findCallback(
     llvm::function_ref<bool(StringRef)> IsObserved) const {
   const auto Describe = [&](StringRef Name, const Expr *At) {
-    return LocatedReason(
-        "'" + Name.str() +
-            "' may be called through the library, which is not checked",
-        At->getExprLoc(), Context);
+    return at(At,
+              "'" + Name +
+                  "' may be called through the library, which is not checked");
   };
   for (const DeclRefExpr *Name : FunctionAddresses) {
     const auto *F = cast<FunctionDecl>(Name->getDecl());
@@ -432,9 +423,8 @@ bool UncheckedCalls::isHiddenExit(const FunctionDecl &F) {
 LocatedReason UncheckedCalls::findHiddenExit() const {
   for (const CallExpr *Call : LibraryCalls)
     if (const FunctionDecl &F = *Call->getDirectCallee(); isHiddenExit(F))
-      return LocatedReason("'" + F.getName() +
-                               "' has no model, and may end the program",
-                           Call->getExprLoc(), Context);
+      return at(Call,
+                "'" + F.getName() + "' has no model, and may end the program");
   return "";
 }
 
@@ -442,9 +432,8 @@ LocatedReason UncheckedCalls::findBlockingCall() const {
   for (const CallExpr *Call : LibraryCalls)
     if (const FunctionDecl &F = *Call->getDirectCallee();
         has(F, Trait::EnablesSelfDeadlock) || maySuspend(*Call, Context))
-      return LocatedReason("the program calls '" + F.getName() +
-                               "', and may then block forever",
-                           Call->getExprLoc(), Context);
+      return at(Call, "the program calls '" + F.getName() +
+                          "', and may then block forever");
   return "";
 }
 

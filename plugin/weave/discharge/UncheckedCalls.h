@@ -63,6 +63,10 @@ public:
 
 private:
   LocatedReason findOverlappingCopy() const;
+  /// Returns \p Reason with the location of \p E, or nothing if \p E is null.
+  LocatedReason at(const clang::Expr *E, const llvm::Twine &Reason) const {
+    return E ? LocatedReason(Reason, E->getExprLoc(), Context) : "";
+  }
 
   clang::ASTContext &Context;
   std::vector<const clang::FunctionDecl *> Functions;

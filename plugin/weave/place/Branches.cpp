@@ -24,10 +24,7 @@ bool containsBreak(const Stmt *S) {
     return containsBreak(Switch->getCond());
   if (isa<WhileStmt, DoStmt>(S))
     return false;
-  for (const Stmt *Child : S->children())
-    if (containsBreak(Child))
-      return true;
-  return false;
+  return llvm::any_of(S->children(), containsBreak);
 }
 
 /// Collects the atomic conditions that determine the outcome of \p Cond.
@@ -162,14 +159,9 @@ void takeConditionLines(FunctionWeave &W, const Expr *Cond, const Stmt *S,
                         Frame &Fr) {
   if (W.Sites.OnCondition.empty())
     return;
-  const Stmt *Body = nullptr, *Else = nullptr;
-  if (const auto *If = dyn_cast<IfStmt>(S)) {
-    Body = If->getThen();
-    Else = If->getElse();
-  } else {
-    Body = loopBody(S);
-  }
-  bool IsLoop = !isa<IfStmt>(S);
+  const auto *If = dyn_cast<IfStmt>(S);
+  const Stmt *Body = If ? If->getThen() : loopBody(S),
+             *Else = If ? If->getElse() : nullptr;
   llvm::SmallVector<const Expr *, 4> Atoms;
   collectAtoms(Cond, Atoms);
   bool IsAtomic = Atoms.size() == 1 && Atoms[0] == Cond->IgnoreParenImpCasts();
@@ -179,11 +171,8 @@ void takeConditionLines(FunctionWeave &W, const Expr *Cond, const Stmt *S,
   // sites of a group take the same transitions, one statement serves for the
   // whole group.
   std::map<std::pair<bool, unsigned>, SiteList> Groups;
-  for (const Expr *Atom : Atoms) {
-    auto Found = W.Sites.OnCondition.find(Atom);
-    if (Found == W.Sites.OnCondition.end())
-      continue;
-    for (const Site *At : Found->second) {
+  for (const Expr *Atom : Atoms)
+    for (const Site *At : W.Sites.OnCondition.lookup(Atom)) {
       bool GoesOn = At->E->Op.Truth;
       if (!IsAtomic) {
         Trigger::Kind Kind = At->Reactions[0].Alternatives[0].T->When->K;
@@ -193,15 +182,14 @@ void takeConditionLines(FunctionWeave &W, const Expr *Cond, const Stmt *S,
       }
       Groups[{GoesOn, At->Automaton}].push_back(At);
     }
-  }
   llvm::DenseSet<const Site *> Taken;
   for (auto &[Key, Group] : Groups) {
     Codes *Lines = nullptr;
     if (Key.first)
       Lines = &W.Sites.BodyLines[Body];
-    else if (IsLoop && !containsBreak(Body) && Fr.TempOwner == &Fr)
+    else if (!If && !containsBreak(Body) && Fr.TempOwner == &Fr)
       Lines = &Fr.After;
-    else if (!IsLoop && Else && !isa<IfStmt>(Else))
+    else if (Else && !isa<IfStmt>(Else))
       Lines = &W.Sites.BodyLines[Else];
     bool Alike = true;
     for (const Site *At : Group)
@@ -217,15 +205,9 @@ void takeConditionLines(FunctionWeave &W, const Expr *Cond, const Stmt *S,
       W.Outcomes.settle(*At);
     }
   }
-  for (const Expr *Atom : Atoms) {
-    auto Found = W.Sites.OnCondition.find(Atom);
-    if (Found == W.Sites.OnCondition.end())
-      continue;
-    llvm::erase_if(Found->second,
+  for (const Expr *Atom : Atoms)
+    llvm::erase_if(W.Sites.OnCondition[Atom],
                    [&](const Site *At) { return Taken.count(At); });
-    if (Found->second.empty())
-      W.Sites.OnCondition.erase(Found);
-  }
 }
 
 } // namespace transver

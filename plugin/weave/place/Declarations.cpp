@@ -76,7 +76,6 @@ void StatementWalk::visitDeclStmt(const DeclStmt *S, Frame &Fr) {
       TokenRange R = W.Unit.RangeOf.of(V->getInit());
       for (TokenIndex I = R.Begin; I < R.End; ++I)
         Fr.CanInsert &=
-            W.Unit.Tokens[I].getIdentifierInfo() == nullptr ||
             W.Unit.Tokens[I].getIdentifierInfo() != V->getIdentifier();
     }
     if (V->getInit() && IsLocal)

@@ -15,14 +15,6 @@ bool isAtomicOrVolatile(QualType T) {
 
 } // namespace
 
-ExprInfo ExpressionWalk::visitChildren(const Expr *E, Use U) {
-  ExprInfo I;
-  for (const Stmt *Child : E->children())
-    if (const auto *Sub = dyn_cast_or_null<Expr>(Child))
-      I.join(visit(Sub, U.used(true)));
-  return I;
-}
-
 /// Returns true if \p T is spelled as a typedef name. Some Clang versions wrap
 /// such a type in sugar nodes.
 static bool isTypedef(QualType T, const ASTContext &Context) {
@@ -41,13 +33,11 @@ ExprInfo ExpressionWalk::visitType(QualType T, Use U) {
   for (;;) {
     if (isTypedef(T, W.Context))
       return I;
-    if (const auto *Array =
-            dyn_cast_or_null<VariableArrayType>(W.Context.getAsArrayType(T))) {
-      if (Array->getSizeExpr())
-        I.join(visit(Array->getSizeExpr(), U.used(true)));
+    if (const clang::ArrayType *Array = W.Context.getAsArrayType(T)) {
+      if (const auto *Varying = dyn_cast<VariableArrayType>(Array);
+          Varying && Varying->getSizeExpr())
+        I.join(visit(Varying->getSizeExpr(), U.used(true)));
       T = Array->getElementType();
-    } else if (const clang::ArrayType *Other = W.Context.getAsArrayType(T)) {
-      T = Other->getElementType();
     } else if (const auto *Pointer = T->getAs<clang::PointerType>()) {
       T = Pointer->getPointeeType();
     } else if (const auto *Function = T->getAs<clang::FunctionType>()) {
@@ -126,21 +116,19 @@ ExprInfo ExpressionWalk::visit(const Expr *E, Use U) {
   ExprInfo I = visitParts(E, U, Effect);
   I.Writes |= Effect;
 
-  auto Before = W.Sites.BeforeNode.find(E), After = W.Sites.AfterNode.find(E);
-  if (Before != W.Sites.BeforeNode.end() || After != W.Sites.AfterNode.end() ||
-      W.Sites.OnCondition.count(E) || W.Program.Captured.count(E))
+  const SiteList Before = W.Sites.BeforeNode.lookup(E),
+                 After = W.Sites.AfterNode.lookup(E),
+                 Outcomes = W.Sites.OnCondition.lookup(E);
+  if (!Before.empty() || !After.empty() || !Outcomes.empty() ||
+      W.Program.Captured.count(E))
     W.Program.InfoOf[E] = I;
   if (const auto *Cast = dyn_cast<ExplicitCastExpr>(E);
-      Cast && Before != W.Sites.BeforeNode.end()) {
-    weaveConversion(W, E, Cast->getSubExpr(), U, Before->second, I);
+      Cast && !Before.empty()) {
+    weaveConversion(W, E, Cast->getSubExpr(), U, Before, I);
     if (!I.Replaced)
       W.FormBuilder.passChecks(E, {Cast->getSubExpr()});
-  } else if (Before != W.Sites.BeforeNode.end() ||
-             After != W.Sites.AfterNode.end()) {
-    static const SiteList None;
-    weaveOperation(W, E, U,
-                   Before == W.Sites.BeforeNode.end() ? None : Before->second,
-                   After == W.Sites.AfterNode.end() ? None : After->second, I);
+  } else if (!Before.empty() || !After.empty()) {
+    weaveOperation(W, E, U, Before, After, I);
   } else if (I.Woven && !I.Replaced) {
     llvm::SmallVector<const Expr *, 4> Parts;
     for (const Stmt *Child : E->children())
@@ -148,9 +136,8 @@ ExprInfo ExpressionWalk::visit(const Expr *E, Use U) {
         Parts.push_back(Sub);
     W.FormBuilder.passChecks(E, Parts);
   }
-  auto Condition = W.Sites.OnCondition.find(E);
-  if (Condition != W.Sites.OnCondition.end()) {
-    weaveCondition(W, E, U, Condition->second, IsValueNeeded.count(E));
+  if (!Outcomes.empty()) {
+    weaveCondition(W, E, U, Outcomes, IsValueNeeded.count(E));
     I.Woven = I.Replaced = true;
   }
   holdCapture(W, E, U, I);
@@ -217,8 +204,7 @@ ExprInfo ExpressionWalk::visitParts(const Expr *E, Use U, bool &Effect) {
     Effect = definesType(
         W.Unit.Tokens.rangeOf({Cast->getLParenLoc(), Cast->getRParenLoc()}),
         W.Unit.Tokens);
-  else if (isa<UnaryExprOrTypeTraitExpr, CompoundLiteralExpr, VAArgExpr,
-               OffsetOfExpr>(E))
+  else if (isa<UnaryExprOrTypeTraitExpr, CompoundLiteralExpr, OffsetOfExpr>(E))
     Effect = definesType(W.Unit.RangeOf.of(E), W.Unit.Tokens);
   if (const auto *Member = dyn_cast<MemberExpr>(E)) {
     I = visit(Member->getBase(), U.used(true));
@@ -229,14 +215,11 @@ ExprInfo ExpressionWalk::visitParts(const Expr *E, Use U, bool &Effect) {
     } else if (B->isLogicalOp()) {
       I = visit(B->getLHS(), U.used(true));
       I.joinConditional(visit(B->getRHS(), U.used(true).conditional()));
-    } else if (B->isAssignmentOp()) {
-      bool RightFirst = takesRightFirst(*B);
+    } else {
+      const bool RightFirst = takesRightFirst(*B);
       I = visit(RightFirst ? B->getRHS() : B->getLHS(), U.used(true));
       I.join(visit(RightFirst ? B->getLHS() : B->getRHS(), U.used(true)));
-      Effect = true;
-    } else {
-      I = visit(B->getLHS(), U.used(true));
-      I.join(visit(B->getRHS(), U.used(true)));
+      Effect = B->isAssignmentOp();
     }
   } else if (const auto *Cond = dyn_cast<ConditionalOperator>(E)) {
     I = visit(Cond->getCond(), U.used(true));
@@ -286,18 +269,12 @@ ExprInfo ExpressionWalk::visitParts(const Expr *E, Use U, bool &Effect) {
     I.Writes = true; // Each evaluation creates a new object.
   } else if (const auto *Pseudo = dyn_cast<PseudoObjectExpr>(E)) {
     I = visit(Pseudo->getSyntacticForm(), U);
-  } else if (const auto *Argument = dyn_cast<VAArgExpr>(E)) {
-    I = visit(Argument->getSubExpr(), U.used(true));
-    Effect = true;
-  } else if (const auto *Call = dyn_cast<CallExpr>(E)) {
-    I = visit(Call->getCallee(), U.used(true));
-    for (const Expr *Arg : Call->arguments())
-      I.join(visit(Arg, U.used(true)));
-    ++I.Depth;
-    Effect = true;
   } else {
-    I = visitChildren(E, U);
-    Effect = isa<AtomicExpr>(E);
+    for (const Stmt *Child : E->children())
+      if (const auto *Sub = dyn_cast_or_null<Expr>(Child))
+        I.join(visit(Sub, U.used(true)));
+    I.Depth += isa<CallExpr>(E);
+    Effect = isa<CallExpr, VAArgExpr, AtomicExpr>(E);
   }
   return I;
 }

@@ -120,11 +120,8 @@ void Forms::passChecks(const Expr *E, ArrayRef<const Expr *> Parts) {
   if (ChecksIn.empty())
     return;
   Codes All;
-  for (const Expr *Part : Parts) {
-    auto Found = ChecksIn.find(Part);
-    if (Found != ChecksIn.end())
-      All.append(Found->second);
-  }
+  for (const Expr *Part : Parts)
+    All.append(ChecksIn.lookup(Part));
   if (!All.empty())
     ChecksIn[E] = std::move(All);
 }

@@ -76,14 +76,13 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
     }
     return;
   }
-  if (isa<OMPSectionsDirective>(S) || isa<OMPParallelSectionsDirective>(S)) {
-    // Only the first section may omit its pragma, so each section must remain a
-    // single statement.
-    if (const auto *Block = dyn_cast<CompoundStmt>(Body)) {
-      for (const Stmt *Child : Block->body())
-        visitStmt(Child, S);
-      return;
-    }
+  // Only the first section may omit its pragma, so each section must remain a
+  // single statement.
+  if (isa<OMPSectionsDirective, OMPParallelSectionsDirective>(S) &&
+      isa<CompoundStmt>(Body)) {
+    for (const Stmt *Child : Body->children())
+      visitStmt(Child, S);
+    return;
   }
   visitStmt(Body, S);
 }
@@ -175,13 +174,10 @@ void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,
     }
   }
   for (const Stmt *Node : OfVariable)
-    for (auto *Sites : {&W.Sites.BeforeNode, &W.Sites.AfterNode}) {
-      auto Found = Sites->find(Node);
-      if (Found != Sites->end())
-        for (const Site *At : Found->second)
-          W.Outcomes.holds(
-              *At, "the loop variable is computed by the OpenMP runtime");
-    }
+    for (auto *Sites : {&W.Sites.BeforeNode, &W.Sites.AfterNode})
+      for (const Site *At : Sites->lookup(Node))
+        W.Outcomes.holds(*At,
+                         "the loop variable is computed by the OpenMP runtime");
 }
 
 } // namespace transver

@@ -81,12 +81,8 @@ void finish(FunctionWeave &W, Frame &Fr) {
 void StatementWalk::visitCompound(const CompoundStmt *S,
                                   bool IsStatementExpression) {
   size_t Outside = W.Program.Scope.size();
-  auto Lines = W.Sites.BodyLines.find(S);
-  if (Lines != W.Sites.BodyLines.end()) {
-    TokenIndex Open = W.Unit.Tokens.indexOf(S->getLBracLoc());
-    for (const Code &Line : Lines->second)
-      W.Unit.Edits.insertLineAfter(Open, Line);
-  }
+  for (const Code &Line : W.Sites.BodyLines.lookup(S))
+    W.Unit.Edits.insertLineAfter(W.Unit.Tokens.indexOf(S->getLBracLoc()), Line);
   for (const Stmt *Child : S->body())
     visitStmt(Child, S, nullptr, nullptr,
               IsStatementExpression && Child == S->body_back());
@@ -103,13 +99,12 @@ void StatementWalk::visitLabeled(const Stmt *S, const Stmt *Parent,
                                  bool IsValue) {
   // Insert the pending lines before the label. Add braces if the labeled
   // statement is not directly in a block.
-  auto Between = W.Sites.BodyLines.find(S);
-  if (Between != W.Sites.BodyLines.end() && !Between->second.empty()) {
+  if (const Codes Lines = W.Sites.BodyLines.lookup(S); !Lines.empty()) {
     TokenRange R = W.Unit.RangeOf.ofStatement(S);
     bool Braces = !isa<CompoundStmt>(Parent);
     if (Braces)
       W.Unit.Edits.insertLine(R.Begin, "{");
-    for (const Code &Line : Between->second)
+    for (const Code &Line : Lines)
       W.Unit.Edits.insertLine(R.Begin, Line);
     if (Braces)
       W.Unit.Edits.insertAfter(R.End - 1, " }");
@@ -144,12 +139,10 @@ void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
   Fr.EventsBefore = EventsBefore;
   const bool IsLoop = isa<WhileStmt, ForStmt, DoStmt>(S);
   Fr.WithPragmas = Outer != S || IsLoop || isa<OMPExecutableDirective>(S);
-  auto Lines = W.Sites.BodyLines.find(S);
-  if (Lines != W.Sites.BodyLines.end())
-    Fr.Before = Lines->second;
-  auto Begins = W.Sites.OnStatement.find(S);
-  if (Begins != W.Sites.OnStatement.end() && !ElseOf)
-    writeBefore(W, Begins->second, Fr);
+  Fr.Before = W.Sites.BodyLines.lookup(S);
+  const SiteList Begins = W.Sites.OnStatement.lookup(S);
+  if (!ElseOf)
+    writeBefore(W, Begins, Fr);
   if (W.Unit.Shadow) {
     Fr.Temps.append(W.Unit.Shadow->Lines.BeforeLoop.lookup(S));
     Fr.Before.append(W.Unit.Shadow->Lines.AtEntries.lookup(S));
@@ -182,13 +175,12 @@ void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
       takeConditionLines(W, If->getCond(), If, Fr);
       Expressions.visit(If->getCond(), {&Fr, false, true});
     }
-    if (ElseOf && Begins != W.Sites.OnStatement.end())
-      beginElseIf(W, If, Begins->second);
+    if (ElseOf && !Begins.empty())
+      beginElseIf(W, If, Begins);
     Fr.CanInsert = false;
     visitStmt(If->getThen(), If);
-    if (If->getElse())
-      visitStmt(If->getElse(), If, nullptr,
-                isa<IfStmt>(If->getElse()) ? &Fr : nullptr);
+    visitStmt(If->getElse(), If, nullptr,
+              isa_and_nonnull<IfStmt>(If->getElse()) ? &Fr : nullptr);
   } else if (const auto *While = dyn_cast<WhileStmt>(S)) {
     Fr.CanInsert = false;
     if (Visit) {

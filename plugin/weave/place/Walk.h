@@ -30,7 +30,6 @@ private:
   /// effect.
   ExprInfo visitParts(const clang::Expr *E, Use U, bool &Effect);
   ExprInfo visitInitList(const clang::InitListExpr *List, Use U);
-  ExprInfo visitChildren(const clang::Expr *E, Use U);
 
   FunctionWeave &W;
   /// Visits the statements inside statement expressions.
