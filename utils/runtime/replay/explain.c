@@ -19,8 +19,7 @@
  *
  * steps=FILE records the trace that led to the violation (steps.h).
  *
- * Values are JSON strings because not all of them are valid JSON numbers. This file never
- * allocates, since the program may have run out of memory. */
+ * Values are JSON strings because not all of them are valid JSON numbers. */
 
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
@@ -28,16 +27,11 @@
 #include "explain.h"
 #include "../common/no-reuse.h"
 #include "../common/printf-msan.h"
-#include <errno.h>
-#include <fcntl.h>
+#include "output.h"
+#include "steps.h"
 #include <math.h>
-#include <stdarg.h>
 #include <stdint.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
-#include <sys/syscall.h>
-#include <unistd.h>
 
 enum {
   MAX_VALUES = 64,
@@ -45,36 +39,12 @@ enum {
   MAX_EVENTS = 64,
   MAX_LASSOS = 64,
   MAX_THREADS = 128,
-  MAX_BLOCKS = 4096,
-  MAX_TEXT = 8192
+  MAX_BLOCKS = 4096
 };
 
-/* Use system calls directly, because the program may define its own open(), write() or close(). */
-#ifdef SYS_openat
-static int open_file(const char *path, int flags) {
-  return (int)syscall(SYS_openat, AT_FDCWD, path, flags | O_CLOEXEC, 0666);
-}
-static long write_file(int handle, const void *from, size_t length) {
-  return syscall(SYS_write, handle, from, length);
-}
-static long read_file(int handle, void *to, size_t length) {
-  return syscall(SYS_read, handle, to, length);
-}
-static void close_file(int handle) { syscall(SYS_close, handle); }
-#else
-static int open_file(const char *path, int flags) { return open(path, flags | O_CLOEXEC, 0666); }
-static long write_file(int handle, const void *from, size_t length) {
-  return write(handle, from, length);
-}
-static long read_file(int handle, void *to, size_t length) { return read(handle, to, length); }
-static void close_file(int handle) { close(handle); }
-#endif
-
-/* An output buffer. If handle is negative, output beyond the buffer is dropped. */
-struct text {
-  int handle, is_bad;
-  size_t length;
-  char bytes[MAX_TEXT];
+struct location {
+  const char *file;
+  int line, column;
 };
 
 struct value {
@@ -83,22 +53,21 @@ struct value {
 };
 
 struct note {
-  const char *file;
-  int line, column;
-  const char *text;
+  struct location at;
+  const char *parts[3]; /* of its text; the last ones may be null */
 };
 
 /* The most recent assignment to the automaton variable `name`, or, if `name` is null, the most
  * recent entry into the state `what`. */
 struct event {
-  const char *property, *name, *what, *file;
-  int line, column;
+  const char *property, *name, *what;
+  struct location at;
 };
 
 /* The iteration counts for a program location at which a property saved the state. */
 struct lasso {
-  const char *property, *file;
-  int line, column;
+  const char *property;
+  struct location at;
   unsigned long long iterations, stem;
 };
 
@@ -106,10 +75,7 @@ struct lasso {
 struct block {
   const char *property, *set;
   unsigned long long at, size;
-  struct {
-    const char *file;
-    int line, column;
-  } added, removed;
+  struct location added, removed;
 };
 
 /* A ring buffer of the most recent allocations. */
@@ -121,7 +87,7 @@ static unsigned long long queried_address;
  * every stack. With more threads than records, two may share one. */
 static struct record {
   struct value values[MAX_VALUES];
-  struct note notes[MAX_NOTES];
+  struct note notes[MAX_NOTES + MAX_EVENTS];
   struct event events[MAX_EVENTS];
   struct lasso lassos[MAX_LASSOS];
   unsigned value_count, note_count, event_count, lasso_count;
@@ -138,108 +104,33 @@ static struct record *own(void) {
   return record;
 }
 
-static void start(struct text *t, int handle) {
-  t->handle = handle;
-  t->is_bad = 0;
-  t->length = 0;
-}
-
-static void flush(struct text *t) {
-  size_t done = 0;
-  while (done < t->length && !t->is_bad) {
-    long n = write_file(t->handle, t->bytes + done, t->length - done);
-    if (n > 0)
-      done += (size_t)n;
-    else if (n == 0 || errno != EINTR)
-      t->is_bad = 1;
-  }
-  t->length = 0;
-}
-
-static void add_bytes(struct text *to, const char *from, size_t length) {
-  while (length > 0) {
-    size_t part = sizeof to->bytes - 1 - to->length;
-    if (part > length)
-      part = length;
-    memcpy(to->bytes + to->length, from, part);
-    to->length += part;
-    to->bytes[to->length] = 0;
-    from += part;
-    length -= part;
-    if (length > 0 && to->handle < 0)
-      return;
-    if (length > 0)
-      flush(to);
-  }
-}
-
-static void add(struct text *to, const char *from) { add_bytes(to, from, strlen(from)); }
-
-__attribute__((format(printf, 2, 3))) static void add_format(struct text *to, const char *format,
-                                                             ...) {
-  char buffer[256];
-  va_list arguments;
-  va_start(arguments, format);
-  vsnprintf(buffer, sizeof buffer, format, arguments);
-  va_end(arguments);
-  add(to, buffer);
-}
-
-static void add_location(struct text *to, const char *file, int line, int column) {
-  if (!line)
+static void add_location(struct text *to, struct location at) {
+  if (!at.line)
     return;
-  add(to, file);
-  add_format(to, ":%d:%d: ", line, column);
+  add(to, at.file);
+  add_format(to, ":%d:%d: ", at.line, at.column);
 }
 
-/* Appends a JSON string, replacing invalid UTF-8 with U+FFFD. */
-static void add_json(struct text *to, const char *from) {
-  const unsigned char *c = (const unsigned char *)from;
-  add(to, "\"");
-  while (*c) {
-    unsigned continuation_bytes = *c < 0x80                 ? 0
-                                  : *c >= 0xc2 && *c < 0xe0 ? 1
-                                  : *c >= 0xe0 && *c < 0xf0 ? 2
-                                  : *c >= 0xf0 && *c < 0xf5 ? 3
-                                                            : 4;
-    unsigned n = 1;
-    if (*c == '"' || *c == '\\') {
-      char escape[2] = {'\\', (char)*c};
-      add_bytes(to, escape, 2);
-    } else if (*c < 0x20) {
-      add_format(to, "\\u%04x", *c);
-    } else {
-      while (n <= continuation_bytes && continuation_bytes < 4 && (c[n] & 0xc0) == 0x80)
-        n++;
-      int is_good = continuation_bytes < 4 && n == continuation_bytes + 1;
-      /* Reject overlong encodings, surrogates and code points above U+10FFFF. */
-      if (is_good && ((*c == 0xe0 && c[1] < 0xa0) || (*c == 0xed && c[1] >= 0xa0) ||
-                      (*c == 0xf0 && c[1] < 0x90) || (*c == 0xf4 && c[1] >= 0x90)))
-        is_good = 0;
-      if (is_good)
-        add_bytes(to, (const char *)c, n);
-      else
-        add(to, "\\ufffd"), n = 1;
-    }
-    c += n;
-  }
-  add(to, "\"");
-}
-
-static void add_json_location(struct text *to, const char *file, int line, int column) {
+static void add_json_location(struct text *to, struct location at) {
   add(to, "\"file\":");
-  add_json(to, file);
-  add_format(to, ",\"line\":%d,\"column\":%d", line, column);
+  add_json(to, at.file);
+  add_format(to, ",\"line\":%d,\"column\":%d", at.line, at.column);
+}
+
+/* Appends a member that is not the first, unless VALUE is null. */
+static void add_member(struct text *to, const char *key, const char *value) {
+  if (!value)
+    return;
+  add_format(to, ",\"%s\":", key);
+  add_json(to, value);
 }
 
 static void add_json_values(struct text *to, const struct value *all, unsigned count) {
-  unsigned i;
-  add(to, "[");
-  for (i = 0; i < count; i++) {
+  add(to, ",\"values\":[");
+  for (unsigned i = 0; i < count; i++) {
     add(to, i ? ",{\"name\":" : "{\"name\":");
     add_json(to, all[i].name);
-    add(to, ",\"value\":");
-    add_json(to, all[i].text);
+    add_member(to, "value", all[i].text);
     add(to, "}");
   }
   add(to, "]");
@@ -263,99 +154,186 @@ static int option_value(const char *word, char *path, size_t size) {
   return 0;
 }
 
-#include "steps.h"
+/*--- Steps ---*/
 
-static struct value *next_value(const char *name) {
-  struct value *v;
-  if (own()->value_count == MAX_VALUES)
+enum { FIRST_STEPS = 1000, LAST_STEPS = 3000, STEP_VALUES = 6 };
+
+static struct step {
+  const char *kind, *automaton, *text, *function;
+  struct location at;
+  unsigned value_count;
+  struct value values[STEP_VALUES]; /* for an input: its type and value */
+} steps[FIRST_STEPS + LAST_STEPS];
+static unsigned long long step_count;
+static char steps_lock;
+
+static void lock_steps(void) {
+  while (__atomic_test_and_set(&steps_lock, __ATOMIC_ACQUIRE))
+    ;
+}
+static void unlock_steps(void) { __atomic_clear(&steps_lock, __ATOMIC_RELEASE); }
+
+static struct step *step_at(unsigned long long number) {
+  return &steps[number < FIRST_STEPS ? number : FIRST_STEPS + (number - FIRST_STEPS) % LAST_STEPS];
+}
+
+/* Returns a new step, and keeps the trace locked. Returns null if no trace was requested. */
+static struct step *next_step(const char *kind, struct location at) {
+  static signed char is_wanted; /* -1 if not, and 0 before the options are read */
+  char path[4096];
+  if (!is_wanted)
+    is_wanted = option_value("steps=", path, sizeof path) ? 1 : -1;
+  if (is_wanted < 0)
     return 0;
-  v = &own()->values[own()->value_count++];
-  v->name = name;
-  v->text[0] = 0;
-  return v;
+  lock_steps();
+  struct step *s = step_at(step_count++);
+  *s = (struct step){.kind = kind, .at = at};
+  return s;
 }
 
-void __transver_value_signed(const char *name, long long value) {
-  struct value *v = next_value(name);
-  if (v)
-    snprintf(v->text, sizeof v->text, "%lld", value);
+void __transver_step(const char *file, int line, int column, const char *function, const char *kind,
+                     const char *text) {
+  struct step *s = next_step(kind, (struct location){file, line, column});
+  if (s) {
+    s->function = function;
+    s->text = text;
+    for (; s->value_count < own()->value_count && s->value_count < STEP_VALUES; s->value_count++)
+      s->values[s->value_count] = own()->values[s->value_count];
+    unlock_steps();
+  }
+  own()->value_count = 0;
 }
+
+void __transver_input(const char *type, const char *value) {
+  struct step *s = next_step("input", (struct location){0});
+  if (!s)
+    return;
+  s->values[0].name = type;
+  strncat(s->values[0].text, value, sizeof s->values[0].text - 1);
+  unlock_steps();
+}
+
+static void record_step(const char *kind, struct location at, const char *automaton,
+                        const char *text) {
+  struct step *s = next_step(kind, at);
+  if (!s)
+    return;
+  s->automaton = automaton;
+  s->text = text;
+  unlock_steps();
+}
+
+static void add_step(struct text *to, const struct step *s) {
+  add(to, "{\"kind\":");
+  add_json(to, s->kind);
+  add_member(to, "automaton", s->automaton);
+  if (s->at.file) {
+    add(to, ",");
+    add_json_location(to, s->at);
+  }
+  if (!strcmp(s->kind, "input")) {
+    add_member(to, "type", s->values[0].name);
+    add_member(to, "value", s->values[0].text);
+  }
+  add_member(to, "text", s->text);
+  add_member(to, "function", s->function);
+  if (s->function)
+    add_json_values(to, s->values, s->value_count);
+  add(to, "}\n");
+}
+
+void __transver_write_steps(void) {
+  static struct text out;
+  char path[4096];
+  if (!option_value("steps=", path, sizeof path))
+    return;
+  const int handle = open_file(path, O_WRONLY | O_CREAT | O_TRUNC);
+  if (handle < 0)
+    return;
+  lock_steps();
+  start(&out, handle);
+  for (unsigned long long i = 0; i < step_count; i++) {
+    if (i == FIRST_STEPS && step_count > FIRST_STEPS + LAST_STEPS) {
+      i = step_count - LAST_STEPS;
+      add_format(&out, "{\"kind\":\"left-out\",\"count\":%llu}\n", i - FIRST_STEPS);
+    }
+    add_step(&out, step_at(i));
+  }
+  flush(&out);
+  syscall(SYS_close, handle);
+  unlock_steps();
+}
+
+/*--- Recording ---*/
+
+__attribute__((format(printf, 2, 3))) static void add_value(const char *name, const char *format,
+                                                            ...) {
+  if (own()->value_count == MAX_VALUES)
+    return;
+  struct value *v = &own()->values[own()->value_count++];
+  v->name = name;
+  va_list arguments;
+  va_start(arguments, format);
+  vsnprintf(v->text, sizeof v->text, format, arguments);
+  va_end(arguments);
+}
+
+void __transver_value_signed(const char *name, long long value) { add_value(name, "%lld", value); }
 
 void __transver_value_unsigned(const char *name, unsigned long long value) {
-  struct value *v = next_value(name);
-  if (v)
-    snprintf(v->text, sizeof v->text, "%llu", value);
+  add_value(name, "%llu", value);
 }
 
 void __transver_value_wide(const char *name, int is_signed, unsigned long long high,
                            unsigned long long low) {
-  /* Long division by ten over four words, because 32-bit targets have no __int128. */
-  uint32_t word[4] = {(uint32_t)(high >> 32), (uint32_t)high, (uint32_t)(low >> 32), (uint32_t)low};
-  int is_negative = is_signed && high >> 63, any, i;
-  struct value *v = next_value(name);
-  char *at;
-  if (!v)
-    return;
-  if (is_negative) {
-    uint64_t carry = 1;
-    for (i = 3; i >= 0; i--) {
-      carry += (uint32_t)~word[i];
-      word[i] = (uint32_t)carry;
-      carry >>= 32;
-    }
-  }
-  at = v->text + sizeof v->text - 1;
-  *at = 0;
-  do {
-    uint64_t rest = 0;
-    for (any = i = 0; i < 4; i++) {
-      rest = rest << 32 | word[i];
-      word[i] = (uint32_t)(rest / 10);
-      rest %= 10;
-      any |= word[i] != 0;
-    }
-    *--at = (char)('0' + rest);
-  } while (any);
+  const int is_negative = is_signed && high >> 63;
   if (is_negative)
-    *--at = '-';
-  memmove(v->text, at, strlen(at) + 1);
+    high = ~high + !low, low = -low;
+  /* Long division by ten, because 32-bit targets have no __int128. */
+  char digits[40] = "", *at = digits + sizeof digits - 1;
+  do {
+    const uint64_t upper = high % 10 << 32 | low >> 32, lower = upper % 10 << 32 | (uint32_t)low;
+    high /= 10;
+    low = upper / 10 << 32 | lower / 10;
+    *--at = (char)('0' + lower % 10);
+  } while (high || low);
+  add_value(name, "%s%s", is_negative ? "-" : "", at);
 }
 
 void __transver_value_double(const char *name, double value) {
-  struct value *v = next_value(name);
-  int digits, error = errno;
-  if (!v)
-    return;
+  const int error = errno;
+  char text[48];
   /* Use the fewest digits that round-trip. */
-  for (digits = 6; digits <= 17; digits++) {
-    snprintf(v->text, sizeof v->text, "%.*g", digits, value);
-    if (isnan(value) || strtod(v->text, 0) == value)
+  for (int digits = 6; digits <= 17; digits++) {
+    snprintf(text, sizeof text, "%.*g", digits, value);
+    if (isnan(value) || strtod(text, 0) == value)
       break;
   }
+  add_value(name, "%s", text);
   errno = error;
 }
 
 void __transver_value_pointer(const char *name, const volatile void *value) {
-  struct value *v = next_value(name);
-  if (v)
-    snprintf(v->text, sizeof v->text, "0x%llx", (unsigned long long)(uintptr_t)value);
+  add_value(name, "0x%llx", (unsigned long long)(uintptr_t)value);
 }
 
 void __transver_note(const char *file, int line, int column, const char *text) {
-  struct note note = {file, line, column, text};
   if (own()->note_count < MAX_NOTES)
-    own()->notes[own()->note_count++] = note;
+    own()->notes[own()->note_count++] = (struct note){{file, line, column}, {text}};
 }
 
 static int is_same(const char *a, const char *b) { return a == b || (a && b && !strcmp(a, b)); }
 
-static void record_event(const char *property, const char *name, const char *what, const char *file,
-                         int line, int column) {
-  struct event event = {property, name, what, file, line, column};
+static int is_same_location(struct location a, struct location b) {
+  return a.line == b.line && a.column == b.column && is_same(a.file, b.file);
+}
+
+static void record_event(struct event event) {
   unsigned i = 0;
-  step_moved(property, name ? "assigned" : "entered", name ? name : what, file, line, column);
-  while (i < own()->event_count &&
-         !(is_same(own()->events[i].property, property) && is_same(own()->events[i].name, name)))
+  record_step(event.name ? "assigned" : "entered", event.at, event.property,
+              event.name ? event.name : event.what);
+  while (i < own()->event_count && !(is_same(own()->events[i].property, event.property) &&
+                                     is_same(own()->events[i].name, event.name)))
     i++;
   if (i == MAX_EVENTS)
     return;
@@ -366,18 +344,17 @@ static void record_event(const char *property, const char *name, const char *wha
 
 void __transver_assigned(const char *property, const char *variable, const char *file, int line,
                          int column) {
-  record_event(property, variable, 0, file, line, column);
+  record_event((struct event){property, variable, 0, {file, line, column}});
 }
 
 void __transver_entered(const char *property, const char *state, const char *file, int line,
                         int column) {
-  record_event(property, 0, state, file, line, column);
+  record_event((struct event){property, 0, state, {file, line, column}});
 }
 
 /* Returns the property's most recent allocation that contains AT. A null SET matches any set. */
 static struct block *block_at(const char *property, const char *set, unsigned long long at) {
-  unsigned long i;
-  for (i = block_count; i > 0 && i + MAX_BLOCKS > block_count; i--) {
+  for (unsigned long i = block_count; i > 0 && i + MAX_BLOCKS > block_count; i--) {
     struct block *b = &blocks[(i - 1) % MAX_BLOCKS];
     if (at - b->at <= b->size && is_same(b->property, property) && (!set || is_same(b->set, set)))
       return b;
@@ -394,60 +371,52 @@ void __transver_added(const char *property, const char *set, unsigned long long 
 void __transver_removed(const char *property, const char *set, unsigned long long at,
                         const char *file, int line, int column) {
   struct block *b = block_at(property, set, at);
-  if (!b || b->at != at)
-    return;
-  b->removed.file = file;
-  b->removed.line = line;
-  b->removed.column = column;
+  if (b && b->at == at)
+    b->removed = (struct location){file, line, column};
 }
 
 void __transver_asked(unsigned long long at) { queried_address = at; }
 
 /* Returns the lasso of a location. The entry with a null FILE counts the iterations of all
  * locations. When the table is full, its last entry is overwritten. */
-static struct lasso *lasso_of(const char *property, const char *file, int line, int column) {
-  struct lasso lasso = {property, file, line, column, 0, 0}, *l;
-  for (l = own()->lassos; l < own()->lassos + own()->lasso_count; l++)
-    if (l->line == line && l->column == column && is_same(l->property, property) &&
-        is_same(l->file, file))
+static struct lasso *lasso_of(const char *property, struct location at) {
+  for (struct lasso *l = own()->lassos; l < own()->lassos + own()->lasso_count; l++)
+    if (is_same_location(l->at, at) && is_same(l->property, property))
       return l;
   if (own()->lasso_count < MAX_LASSOS)
     own()->lasso_count++;
-  own()->lassos[own()->lasso_count - 1] = lasso;
+  own()->lassos[own()->lasso_count - 1] = (struct lasso){property, at, 0, 0};
   return &own()->lassos[own()->lasso_count - 1];
 }
 
-void __transver_round(const char *property) { lasso_of(property, 0, 0, 0)->iterations++; }
+void __transver_round(const char *property) {
+  lasso_of(property, (struct location){0})->iterations++;
+}
 
 void __transver_saved(const char *property, const char *file, int line, int column) {
-  unsigned long long iterations = lasso_of(property, 0, 0, 0)->iterations;
-  lasso_of(property, file, line, column)->stem = iterations;
-  step_saved(file, line, column);
+  const struct location at = {file, line, column};
+  const unsigned long long iterations = lasso_of(property, (struct location){0})->iterations;
+  lasso_of(property, at)->stem = iterations;
+  record_step("saved", at, 0, 0);
 }
+
+/*--- Reporting ---*/
 
 /* Appends the location at which the variable NAME was last assigned, or at which the queried
  * allocation was added to the set NAME. */
 static void add_origin(struct text *to, const char *property, const char *name, size_t length) {
   struct block *b = block_at(property, 0, queried_address);
-  const char *file = 0;
-  int line = 0;
-  unsigned i;
-  if (b && !strncmp(b->set, name, length) && !b->set[length]) {
-    file = b->added.file;
-    line = b->added.line;
-  }
-  for (i = 0; i < own()->event_count && !file; i++)
-    if (is_same(own()->events[i].property, property) && own()->events[i].name &&
-        !strncmp(own()->events[i].name, name, length) && !own()->events[i].name[length]) {
-      file = own()->events[i].file;
-      line = own()->events[i].line;
-    }
-  if (!file) {
-    add(to, "an unknown location");
-    return;
-  }
-  add(to, file);
-  add_format(to, ":%d", line);
+  struct location at = {0};
+  if (b && !strncmp(b->set, name, length) && !b->set[length])
+    at = b->added;
+  for (const struct event *e = own()->events; e < own()->events + own()->event_count && !at.file;
+       e++)
+    if (is_same(e->property, property) && e->name && !strncmp(e->name, name, length) &&
+        !e->name[length])
+      at = e->at;
+  add(to, at.file ? at.file : "an unknown location");
+  if (at.file)
+    add_format(to, ":%d", at.line);
 }
 
 /* Appends TEXT with its placeholders expanded, followed by the values that it does not mention. */
@@ -486,149 +455,91 @@ static void add_text(struct text *to, const char *property, const char *text) {
 }
 
 /* Appends the source line and a caret under the column. */
-static void add_source(struct text *to, const char *file, int line, int column) {
+static void add_source(struct text *to, struct location place) {
   char bytes[4096];
   struct text found;
-  int handle, at = 1, i, is_found = 0;
+  int handle, at = 1;
   long got;
   start(&found, -1);
-  if (line <= 0 || (handle = open_file(file, O_RDONLY | O_NONBLOCK)) < 0)
+  if (place.line <= 0 || (handle = open_file(place.file, O_RDONLY | O_NONBLOCK)) < 0)
     return;
-  while (at <= line && (got = read_file(handle, bytes, sizeof bytes)) > 0)
-    for (long n = 0; n < got && at <= line; n++) {
+  while (at <= place.line && (got = syscall(SYS_read, handle, bytes, sizeof bytes)) > 0)
+    for (long n = 0; n < got && at <= place.line; n++) {
       if (bytes[n] == '\n')
         at++;
-      else if (at == line && bytes[n] != '\r' && found.length < 200) {
-        is_found = 1;
+      else if (at == place.line && bytes[n] != '\r' && found.length < 200)
         add_bytes(&found, bytes[n] == '\t' ? " " : &bytes[n], 1);
-      }
     }
-  close_file(handle);
-  if (!is_found)
+  syscall(SYS_close, handle);
+  if (!found.length)
     return;
-  add_format(to, "%5d | ", line);
+  add_format(to, "%5d | ", place.line);
   add_bytes(to, found.bytes, found.length);
   add(to, "\n");
-  if (column <= 0 || (size_t)column > found.length)
+  if (place.column <= 0 || (size_t)place.column > found.length)
     return;
   add(to, "      | ");
-  for (i = 1; i < column; i++)
+  for (int i = 1; i < place.column; i++)
     if (((unsigned char)found.bytes[i - 1] & 0xc0) != 0x80)
       add(to, " ");
   add(to, "^\n");
 }
 
-static void add_note_text(struct text *to, const struct event *event) {
-  if (event->name) {
-    add(to, "'");
-    add(to, event->name);
-    add(to, "' was assigned here");
-  } else {
-    add(to, "the automaton entered state '");
-    add(to, event->what);
-    add(to, "'");
-  }
+static void add_note_text(struct text *to, const struct note *note) {
+  for (int i = 0; i < 3 && note->parts[i]; i++)
+    add(to, note->parts[i]);
 }
 
-/* Returns whether EVENT is relevant to the report: it is a state change, or the report mentions
- * its variable. */
-static int is_shown(const struct event *event, const char *property, const char *text) {
-  char place[64];
-  unsigned i;
-  if (!is_same(event->property, property))
-    return 0;
-  if (event->name) {
-    snprintf(place, sizeof place, "%%{%s}", event->name);
-    if (strstr(text, place))
-      return 1;
-  }
-  for (i = 0; event->name && i < own()->value_count; i++)
-    if (!strcmp(own()->values[i].name, event->name))
-      return 1;
-  return !event->name;
-}
-
-static const char *plural(unsigned long long n) { return n == 1 ? "" : "s"; }
-
-static void as_json(struct text *to, const char *file, int line, int column, const char *property,
-                    const char *text, const struct lasso *lasso) {
+static void as_json(struct text *to, struct location at, const char *property, const char *text,
+                    const struct lasso *lasso) {
   struct text part;
-  unsigned i;
-  const char *separator = "";
   add(to, "{");
-  add_json_location(to, file, line, column);
-  add(to, ",\"property\":");
-  add_json(to, property);
-  add(to, ",\"text\":");
+  add_json_location(to, at);
+  add_member(to, "property", property);
   start(&part, -1);
   add_text(&part, property, text);
-  add_json(to, part.bytes);
-  add(to, ",\"values\":");
+  add_member(to, "text", part.bytes);
   add_json_values(to, own()->values, own()->value_count);
   add(to, ",\"notes\":[");
-  for (i = 0; i < own()->note_count; i++) {
-    add(to, separator);
-    add(to, "{");
-    add_json_location(to, own()->notes[i].file, own()->notes[i].line, own()->notes[i].column);
-    add(to, ",\"text\":");
-    add_json(to, own()->notes[i].text);
-    add(to, "}");
-    separator = ",";
-  }
-  for (i = 0; i < own()->event_count; i++) {
-    if (!is_shown(&own()->events[i], property, text))
-      continue;
-    add(to, separator);
-    add(to, "{");
-    add_json_location(to, own()->events[i].file, own()->events[i].line, own()->events[i].column);
-    add(to, ",\"text\":");
+  for (unsigned i = 0; i < own()->note_count; i++) {
+    add(to, i ? ",{" : "{");
+    add_json_location(to, own()->notes[i].at);
     start(&part, -1);
-    add_note_text(&part, &own()->events[i]);
-    add_json(to, part.bytes);
+    add_note_text(&part, &own()->notes[i]);
+    add_member(to, "text", part.bytes);
     add(to, "}");
-    separator = ",";
   }
   add(to, "]");
   if (lasso) {
     add(to, ",\"saved\":{");
-    add_json_location(to, lasso->file, lasso->line, lasso->column);
+    add_json_location(to, lasso->at);
     add_format(to, ",\"stem\":%llu,\"loop\":%llu}", lasso->stem, lasso->iterations - lasso->stem);
   }
   add(to, "}\n");
 }
 
-static void as_text(struct text *to, const char *file, int line, int column, const char *property,
-                    const char *text, const struct lasso *lasso) {
-  unsigned i;
-  add_location(to, file, line, column);
+static void as_text(struct text *to, struct location at, const char *property, const char *text,
+                    const struct lasso *lasso) {
+  add_location(to, at);
   add_text(to, property, text);
   add(to, " [");
   add(to, property);
   add(to, "]\n");
-  add_source(to, file, line, column);
-  for (i = 0; i < own()->note_count; i++) {
-    add_location(to, own()->notes[i].file, own()->notes[i].line, own()->notes[i].column);
+  add_source(to, at);
+  for (const struct note *note = own()->notes; note < own()->notes + own()->note_count; note++) {
+    add_location(to, note->at);
     add(to, "note: ");
-    add(to, own()->notes[i].text);
+    add_note_text(to, note);
     add(to, "\n");
-    add_source(to, own()->notes[i].file, own()->notes[i].line, own()->notes[i].column);
-  }
-  for (i = 0; i < own()->event_count; i++) {
-    if (!is_shown(&own()->events[i], property, text))
-      continue;
-    add_location(to, own()->events[i].file, own()->events[i].line, own()->events[i].column);
-    add(to, "note: ");
-    add_note_text(to, &own()->events[i]);
-    add(to, "\n");
-    add_source(to, own()->events[i].file, own()->events[i].line, own()->events[i].column);
+    add_source(to, note->at);
   }
   if (lasso) {
     unsigned long long loop = lasso->iterations - lasso->stem;
-    add_location(to, lasso->file, lasso->line, lasso->column);
+    add_location(to, lasso->at);
     add_format(to,
                "note: the state was saved here in iteration %llu, and recurs "
                "%llu iteration%s later\n",
-               lasso->stem, loop, plural(loop));
+               lasso->stem, loop, loop == 1 ? "" : "s");
   }
 }
 
@@ -641,38 +552,48 @@ static void note_block(const char *property, const char *text) {
     __transver_note(b->removed.file, b->removed.line, b->removed.column, "it was freed here");
 }
 
+static int is_mentioned(const char *variable, const char *text) {
+  char placeholder[64];
+  snprintf(placeholder, sizeof placeholder, "%%{%s}", variable);
+  for (unsigned i = 0; i < own()->value_count; i++)
+    if (!strcmp(own()->values[i].name, variable))
+      return 1;
+  return strstr(text, placeholder) != 0;
+}
+
+/* Adds notes on the latest change of state, and on the variables that the report mentions. */
+static void note_events(const char *property, const char *text) {
+  for (const struct event *e = own()->events; e < own()->events + own()->event_count; e++)
+    if (is_same(e->property, property) && (!e->name || is_mentioned(e->name, text)))
+      own()->notes[own()->note_count++] =
+          e->name ? (struct note){e->at, {"'", e->name, "' was assigned here"}}
+                  : (struct note){e->at, {"the automaton entered state '", e->what, "'"}};
+}
+
 int __transver_explain(const char *file, int line, int column, const char *property,
                        const char *text) {
+  const struct location at = {file, line, column};
+  const int error = errno; /* preserved for the program */
   struct lasso *lasso = 0;
-  char path[4096];
-  int is_written, error = errno; /* preserved for the program */
-  unsigned i;
-  for (i = 0; i < own()->lasso_count; i++)
-    if (own()->lassos[i].file && is_same(own()->lassos[i].property, property) &&
-        (!lasso || (own()->lassos[i].line == line && own()->lassos[i].column == column &&
-                    is_same(own()->lassos[i].file, file))))
-      lasso = &own()->lassos[i];
+  for (struct lasso *l = own()->lassos; l < own()->lassos + own()->lasso_count; l++)
+    if (l->at.file && is_same(l->property, property) && (!lasso || is_same_location(l->at, at)))
+      lasso = l;
   if (lasso)
-    lasso->iterations = lasso_of(property, 0, 0, 0)->iterations;
+    lasso->iterations = lasso_of(property, (struct location){0})->iterations;
   note_block(property, text);
-  if (option_value("explain=", path, sizeof path)) {
-    int handle = open_file(path, O_WRONLY | O_CREAT | O_APPEND);
-    is_written = handle >= 0;
-    if (is_written) {
-      start(&own()->message, handle);
-      as_json(&own()->message, file, line, column, property, text, lasso);
-      flush(&own()->message);
-      is_written = !own()->message.is_bad;
-      close_file(handle);
-    }
-  } else {
-    start(&own()->message, 2);
-    as_text(&own()->message, file, line, column, property, text, lasso);
-    flush(&own()->message);
-    is_written = !own()->message.is_bad;
+  note_events(property, text);
+  char path[4096];
+  const int is_json = option_value("explain=", path, sizeof path);
+  struct text *out = &own()->message;
+  start(out, is_json ? open_file(path, O_WRONLY | O_CREAT | O_APPEND) : 2);
+  if (out->handle >= 0) {
+    (is_json ? as_json : as_text)(out, at, property, text, lasso);
+    flush(out);
+    if (is_json)
+      syscall(SYS_close, out->handle);
   }
   own()->value_count = own()->note_count = 0;
   queried_address = 0;
   errno = error;
-  return is_written;
+  return out->handle >= 0 && !out->is_bad;
 }
