@@ -35,7 +35,9 @@
  * The line ends with `exhaustive` if all nondeterministic values were Boolean and all were tried.
  */
 #define _GNU_SOURCE
+#include "../common/linkage.h"
 #include "../common/no-reuse.h"
+#include "../common/nondet.h"
 #include "../common/printf-msan.h"
 #include <signal.h>
 #include <stdio.h>
@@ -46,9 +48,6 @@
 #include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
-
-/* Weak, because the program may define these functions itself. */
-#define API __attribute__((weak))
 
 extern int __real_main(int argc, char **argv, char **envp);
 
@@ -204,10 +203,11 @@ static long long choose_from(const long long *values, const volatile unsigned *v
   _exit(0);
 }
 
-static long long choose(unsigned bits, const char *type) {
+static long long choose(unsigned bits, const char *type, int is_address) {
   begin();
   shared->sampled = 1;
-  return choose_from(values, &value_count, bits, type);
+  return is_address ? choose_from(shared->guesses, &shared->guess_count, bits, type)
+                    : choose_from(values, &value_count, bits, type);
 }
 
 static void note_address(void *address) {
@@ -264,42 +264,23 @@ API void __VERIFIER_assume(int holds) {
   if (!holds)
     end_run(skips_choices);
 }
-#define NONDET(name, type) \
-  API type __VERIFIER_nondet_##name(void) { return (type)choose(8 * sizeof(type), #type); }
 API _Bool __VERIFIER_nondet_bool(void) {
   static const long long both[] = {0, 1};
   static const unsigned two = 2;
   begin();
   return !skips_choices && choose_from(both, &two, 8, "_Bool");
 }
-NONDET(char, char)
-NONDET(uchar, unsigned char)
-NONDET(short, short)
-NONDET(ushort, unsigned short)
-NONDET(int, int)
-NONDET(uint, unsigned)
-NONDET(unsigned, unsigned)
-NONDET(long, long)
-API unsigned long __VERIFIER_nondet_ulong(void) {
-  begin();
-  shared->sampled = 1;
-  return (unsigned long)choose_from(shared->guesses, &shared->guess_count,
-                                    8 * sizeof(unsigned long), "unsigned long");
-}
-NONDET(longlong, long long)
-NONDET(ulonglong, unsigned long long)
-NONDET(size_t, size_t)
-NONDET(schar, signed char)
-NONDET(u8, unsigned char)
-NONDET(u16, unsigned short)
-NONDET(u32, unsigned)
-NONDET(pchar, char *)
-NONDET(charp, char *)
-NONDET(pointer, void *)
-NONDET(loff_t, long long)
-NONDET(sector_t, unsigned long)
-API float __VERIFIER_nondet_float(void) { return (float)choose(64, "float"); }
-API double __VERIFIER_nondet_double(void) { return (double)choose(64, "double"); }
+#define IS_ADDRESS(name) (__builtin_strcmp(#name, "ulong") == 0)
+#define INTEGER(name, type)                                                        \
+  API type __VERIFIER_nondet_##name(void) {                                        \
+    return EXTENDED(type, choose(8 * CHOSEN_SIZE(type), #type, IS_ADDRESS(name))); \
+  }
+#define POINTER(name, type) \
+  API type __VERIFIER_nondet_##name(void) { return (type)choose(8 * sizeof(type), #type, 0); }
+NONDET_INTEGERS(INTEGER)
+NONDET_POINTERS(POINTER)
+API float __VERIFIER_nondet_float(void) { return (float)choose(64, "float", 0); }
+API double __VERIFIER_nondet_double(void) { return (double)choose(64, "double", 0); }
 
 API void __VERIFIER_nondet_memory(void *block, unsigned long size) {
   for (unsigned long i = 0; i < size; i++)

@@ -12,6 +12,8 @@
  * why the search was incomplete. With TRANSVER_MSAN, a state includes MemorySanitizer's shadow. */
 #undef _FORTIFY_SOURCE /* It forbids jumps between stacks. */
 #define _GNU_SOURCE
+#include "../common/linkage.h"
+#include "../common/nondet.h"
 #include <setjmp.h>
 #include <signal.h>
 #include <stdint.h>
@@ -25,9 +27,6 @@
 #ifdef TRANSVER_MSAN
 #include "../common/msan32.c"
 #endif
-
-/* Weak, because the program may define these itself. */
-#define API __attribute__((weak))
 
 API const long long *__transver_domain;
 extern char __data_start[], _end[];
@@ -262,14 +261,6 @@ API _Bool __VERIFIER_nondet_bool(void) {
 }
 #define NONDET(name, type) \
   API type __VERIFIER_nondet_##name(void) { return (type)choose(__transver_domain, #type); }
-NONDET(char, char)
-NONDET(schar, signed char)
-NONDET(uchar, unsigned char)
-NONDET(short, short)
-NONDET(ushort, unsigned short)
-NONDET(int, int)
-NONDET(uint, unsigned)
-NONDET(long, long)
-NONDET(ulong, unsigned long)
+NONDET_INTEGERS(NONDET)
 NONDET(float, float)
 NONDET(double, double)

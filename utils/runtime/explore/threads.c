@@ -21,7 +21,7 @@ static struct thread {
   ucontext_t context;
   void *(*start)(void *);
   void *argument, *result;
-  int started, done, joined;
+  int done;
   int (*ready)(void *); /* the condition that the thread waits for, or null */
   void *what;
 } threads[MAX_THREADS];
@@ -215,7 +215,6 @@ int pthread_cond_wait(pthread_cond_t *c, pthread_mutex_t *m) {
 }
 /* The remaining primitives are one counter each. They are weak because the program may define
  * them. */
-#define WEAK_INT __attribute__((weak)) int
 static int is_positive(void *n) { return *(int *)n > 0; }
 static int is_not_negative(void *n) { return *(int *)n >= 0; }
 /* Adds BY to *N if READY holds, after waiting for that if WAITS. Returns whether it did. */
@@ -225,32 +224,32 @@ static int step(void *n, int (*ready)(void *), int by, int waits) {
     wait_for(ready, n);
   return ready(n) && (*(int *)n += by, 1);
 }
-WEAK_INT sem_init(sem_t *s, int is_shared, unsigned value) { return *(int *)s = (int)value, 0; }
-WEAK_INT sem_post(sem_t *s) { return ++*(int *)s, maybe_preempt(), 0; }
-WEAK_INT sem_wait(sem_t *s) { return step(s, is_positive, -1, 1) - 1; }
-WEAK_INT sem_trywait(sem_t *s) { return step(s, is_positive, -1, 0) ? 0 : (errno = EAGAIN, -1); }
-WEAK_INT sem_timedwait(sem_t *s, const struct timespec *until) { return sem_wait(s); }
-WEAK_INT sem_getvalue(sem_t *s, int *to) { return *to = *(int *)s, 0; }
+API int sem_init(sem_t *s, int is_shared, unsigned value) { return *(int *)s = (int)value, 0; }
+API int sem_post(sem_t *s) { return ++*(int *)s, maybe_preempt(), 0; }
+API int sem_wait(sem_t *s) { return step(s, is_positive, -1, 1) - 1; }
+API int sem_trywait(sem_t *s) { return step(s, is_positive, -1, 0) ? 0 : (errno = EAGAIN, -1); }
+API int sem_timedwait(sem_t *s, const struct timespec *until) { return sem_wait(s); }
+API int sem_getvalue(sem_t *s, int *to) { return *to = *(int *)s, 0; }
 /* A read-write lock is the number of readers, or -1 for a writer. */
-WEAK_INT pthread_rwlock_rdlock(pthread_rwlock_t *l) { return !step(l, is_not_negative, 1, 1); }
-WEAK_INT pthread_rwlock_wrlock(pthread_rwlock_t *l) { return !step(l, is_free, -1, 1); }
-WEAK_INT pthread_rwlock_tryrdlock(pthread_rwlock_t *l) {
+API int pthread_rwlock_rdlock(pthread_rwlock_t *l) { return !step(l, is_not_negative, 1, 1); }
+API int pthread_rwlock_wrlock(pthread_rwlock_t *l) { return !step(l, is_free, -1, 1); }
+API int pthread_rwlock_tryrdlock(pthread_rwlock_t *l) {
   return step(l, is_not_negative, 1, 0) ? 0 : EBUSY;
 }
-WEAK_INT pthread_rwlock_trywrlock(pthread_rwlock_t *l) {
+API int pthread_rwlock_trywrlock(pthread_rwlock_t *l) {
   return step(l, is_free, -1, 0) ? 0 : EBUSY;
 }
-WEAK_INT pthread_rwlock_timedrdlock(pthread_rwlock_t *l, const struct timespec *until) {
+API int pthread_rwlock_timedrdlock(pthread_rwlock_t *l, const struct timespec *until) {
   return pthread_rwlock_rdlock(l);
 }
-WEAK_INT pthread_rwlock_timedwrlock(pthread_rwlock_t *l, const struct timespec *until) {
+API int pthread_rwlock_timedwrlock(pthread_rwlock_t *l, const struct timespec *until) {
   return pthread_rwlock_wrlock(l);
 }
-WEAK_INT pthread_rwlock_unlock(pthread_rwlock_t *l) {
+API int pthread_rwlock_unlock(pthread_rwlock_t *l) {
   return *(int *)l = is_positive(l) ? *(int *)l - 1 : 0, maybe_preempt(), 0;
 }
 /* The state is -1 while the function runs, and 2 afterwards as in glibc. */
-WEAK_INT pthread_once(pthread_once_t *state, void (*call)(void)) {
+API int pthread_once(pthread_once_t *state, void (*call)(void)) {
   step(state, is_not_negative, 0, 1);
   if (!*state)
     *state = -1, call(), *state = 2;
@@ -259,12 +258,11 @@ WEAK_INT pthread_once(pthread_once_t *state, void (*call)(void)) {
 struct barrier {
   unsigned generation, wanted, arrived;
 };
-WEAK_INT pthread_barrier_init(pthread_barrier_t *b, const pthread_barrierattr_t *a,
-                              unsigned count) {
+API int pthread_barrier_init(pthread_barrier_t *b, const pthread_barrierattr_t *a, unsigned count) {
   return *(struct barrier *)b = (struct barrier){0, count, 0}, count ? 0 : EINVAL;
 }
-WEAK_INT pthread_barrier_destroy(pthread_barrier_t *b) { return 0; }
-WEAK_INT pthread_barrier_wait(pthread_barrier_t *at) {
+API int pthread_barrier_destroy(pthread_barrier_t *b) { return 0; }
+API int pthread_barrier_wait(pthread_barrier_t *at) {
   struct barrier *b = (struct barrier *)at;
   if (++b->arrived == b->wanted)
     return b->arrived = 0, b->generation++, maybe_preempt(), PTHREAD_BARRIER_SERIAL_THREAD;

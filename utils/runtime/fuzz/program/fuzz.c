@@ -7,6 +7,7 @@
  *   TRANSVER_WORDS      a file with its string literals, likewise
  *   TRANSVER_AFL        if the bytes come from standard input, and AFL++ does the forking */
 #define _GNU_SOURCE
+#include "../../common/nondet.h"
 #include "execution.h"
 #include "heap.h"
 #include "program.h"
@@ -58,38 +59,11 @@ API void __VERIFIER_atomic_end(void) {}
 
 API _Bool __VERIFIER_nondet_bool(void) { return tv_next_bool(); }
 
-#define INTEGER(name, type)                                                   \
-  API type __VERIFIER_nondet_##name(void) {                                   \
-    return (type)tv_note_integer(#type, (type)tv_next_integer(sizeof(type))); \
+#define INTEGER(name, type)                                                                  \
+  API type __VERIFIER_nondet_##name(void) {                                                  \
+    return EXTENDED(type, tv_note_integer(#type, (type)tv_next_integer(CHOSEN_SIZE(type)))); \
   }
-INTEGER(char, char)
-INTEGER(schar, signed char)
-INTEGER(uchar, unsigned char)
-INTEGER(u8, unsigned char)
-INTEGER(short, short)
-INTEGER(ushort, unsigned short)
-INTEGER(u16, unsigned short)
-INTEGER(int, int)
-INTEGER(uint, unsigned)
-INTEGER(u32, unsigned)
-INTEGER(unsigned, unsigned)
-INTEGER(long, long)
-INTEGER(ulong, unsigned long)
-INTEGER(longlong, long long)
-INTEGER(ulonglong, unsigned long long)
-INTEGER(u64, unsigned long long)
-INTEGER(size_t, unsigned long)
-INTEGER(loff_t, long long)
-INTEGER(sector_t, unsigned long)
-#ifdef __SIZEOF_INT128__
-/* Only 64 bits are chosen, because a replay reads no more. */
-API __int128 __VERIFIER_nondet_int128(void) {
-  return (long long)tv_note_integer("__int128", tv_next_integer(8));
-}
-API unsigned __int128 __VERIFIER_nondet_uint128(void) {
-  return tv_note_integer("unsigned __int128", tv_next_integer(8));
-}
-#endif
+NONDET_INTEGERS(INTEGER)
 API void __VERIFIER_nondet_memory(void *block, size_t size) {
   for (size_t i = 0; i < size; i++)
     ((unsigned char *)block)[i] = __VERIFIER_nondet_uchar();
@@ -100,9 +74,7 @@ API float __VERIFIER_nondet_float(void) { return (float)tv_note_real((float)tv_n
   API type __VERIFIER_nondet_##name(void) {                                           \
     return (type)(unsigned long)tv_note_integer("unsigned long", tv_next_integer(1)); \
   }
-POINTER(pointer, void *)
-POINTER(charp, char *)
-POINTER(pchar, char *)
+NONDET_POINTERS(POINTER)
 
 #ifdef TRANSVER_AFL
 int main(void) {

@@ -96,7 +96,8 @@ void tv_write_values(FILE *file) {
   for (const struct given *g = given; g < given + given_count; g++)
     if (strcmp(g->type, "double") == 0)
       fprintf(file, "double %a\n", g->value.real);
-    else if (strncmp(g->type, "unsigned", strlen("unsigned")) == 0)
+    else if (strncmp(g->type, "unsigned", strlen("unsigned")) == 0 ||
+             strcmp(g->type, "size_t") == 0)
       fprintf(file, "%s %llu\n", g->type, g->value.bits);
     else
       fprintf(file, "%s %lld\n", g->type, (long long)g->value.bits);
