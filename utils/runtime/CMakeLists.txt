@@ -2,9 +2,14 @@
 # libtransver_rt supplies the inputs of an instrumented program and reports violations. Instrumented objects
 # have weak fallbacks, so they also link without it.
 
-add_library(transver_rt STATIC monitor/monitor.c replay/explain.c replay/files.c)
-target_compile_definitions(transver_rt PRIVATE TRANSVER_SYMBOLIZER="${LLVM_TOOLS_BINARY_DIR}/llvm-symbolizer")
-set_target_properties(transver_rt PROPERTIES
+# The monitor is one object, so that its locks and allocations are inlined. Its constructors run in this order.
+set(MONITOR_SOURCES monitor stacks standard-error reports configurations hang-reports sanitizers stack-limit leaks)
+list(TRANSFORM MONITOR_SOURCES REPLACE ".+" "monitor/\\0.c")
+add_library(transver_rt STATIC replay/transver_rt.c ${MONITOR_SOURCES} replay/explain.c replay/files.c)
+set_source_files_properties(replay/transver_rt.c ${MONITOR_SOURCES} PROPERTIES UNITY_GROUP monitor)
+target_compile_definitions(transver_rt PRIVATE _GNU_SOURCE TRANSVER_MONITOR
+  TRANSVER_SYMBOLIZER="${LLVM_TOOLS_BINARY_DIR}/llvm-symbolizer")
+set_target_properties(transver_rt PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP
   ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib C_STANDARD 11 C_EXTENSIONS ON)
 install(TARGETS transver_rt ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 

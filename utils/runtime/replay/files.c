@@ -13,12 +13,11 @@
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
 #endif
+#include "../common/linkage.h"
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
-
-#define API __attribute__((weak))
 
 /* Contents beyond MAX_TEXT bytes are not recorded; the guess is always used there. */
 enum { MAX_FILES = 64, MAX_OPENED = 256, MAX_NAME = 256, MAX_TEXT = 1 << 16 };

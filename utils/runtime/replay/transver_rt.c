@@ -14,15 +14,21 @@
  *   explain=FILE  Write the explanation of a violation to FILE (explain.c).
  *   steps=FILE    Write the trace that led to it to FILE (steps.h).
  *   halt=0        Count a violation and continue instead of aborting.
- *   unread=1      See stub-results.h.
+ *   unread=1      See "The results of stubs" below.
  *   endless=1     After the last input, make the program save its state once the hang
  *                 detector fires (hangs.h), and discard output. Needs TRANSVER_ENDS.
  *
  * Without replay or seed, every input is zero. The choices of a monitor are not inputs: see
- * monitor/configurations.h. */
+ * monitor/configurations.c.
+ *
+ * The interface is weak, because the program may define these functions itself. Instrumented
+ * objects have weak fallbacks too, so this library must be linked first and as a whole archive. */
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
 #endif
+#include "transver_rt.h"
+#include "../common/nondet.h"
+#include "steps.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <stdarg.h>
@@ -35,27 +41,17 @@
 #include <execinfo.h>
 #endif
 
-/* The start of the executable. Offsets from it are the same in every execution. */
-extern const char __ehdr_start[] __attribute__((visibility("hidden")));
-
-/* Everything is weak, because the program may define these functions itself. Instrumented objects
- * have weak fallbacks too, so this library must be linked first and as a whole archive. */
-#define API __attribute__((weak))
-
-enum { MAX_FRAMES = 32, MAX_PLACES = 256 };
-
+struct runtime runtime;
 static struct {
-  int is_read, continues;
   int is_random, is_by_name, is_endless, is_unread;
   unsigned long long seed;
   FILE *replay, *log;
-  char report[1024];
   unsigned long violations;
   int guesses; /* while positive, inputs are not logged */
   int skips; /* while positive, inputs are zero and do not advance the replay file */
   const void *places[MAX_PLACES]; /* violations already reported */
   unsigned place_count;
-} runtime;
+} state;
 
 #ifdef TRANSVER_ENDS
 #include "../hangs/hangs.h"
@@ -64,35 +60,27 @@ static struct {
 #include <sys/wait.h>
 #endif
 
-#ifndef TRANSVER_MONITOR /* monitor/monitor.c adds options and longer reports */
-#define set_monitor_option(name, value) 0
-#define print_monitor_report() 0
-#define print_error_line(line) fprintf(stderr, "%s\n", line)
-#endif
-
-static void option_error(const char *what, const char *name) {
+void option_error(const char *what, const char *name) {
   fprintf(stderr, "transver: TRANSVER_OPTIONS: %s '%s'%s%s\n", what, name, errno ? ": " : "",
           errno ? strerror(errno) : "");
   exit(2);
 }
 
-static FILE *open_for(const char *name, const char *mode) {
+FILE *open_for(const char *name, const char *mode) {
   FILE *file = fopen(name, mode);
   if (!file)
     option_error("cannot open", name);
   return file;
 }
 
-/* Set by instrumented code before it calls reach_error(): the location and the property, or "" if
- * the violation has already been reported. Null in programs instrumented for verifiers. */
 API const char *__transver_where;
 
 /* Reopens the file each time, because the program may close unknown descriptors. A single write
  * keeps the lines of different processes apart. */
-static void report(const char *where) {
+void report(const char *line) {
   const int error = errno;
   const int file = open(runtime.report, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0666);
-  const struct iovec parts[] = {{(void *)where, strlen(where)}, {"\n", 1}};
+  const struct iovec parts[] = {{(void *)line, strlen(line)}, {"\n", 1}};
   if (file < 0 || writev(file, parts, 2) < 0)
     fprintf(stderr, "transver: TRANSVER_OPTIONS: cannot write '%s': %s\n", runtime.report,
             strerror(errno));
@@ -101,9 +89,6 @@ static void report(const char *where) {
   errno = error;
 }
 
-static void read_options(void);
-
-/* Prints a line to the report file or to standard error. */
 API void __transver_tell(const char *line) {
   read_options();
   if (*runtime.report)
@@ -121,11 +106,11 @@ static void report_violation(void) {
 }
 
 static void report_count(void) {
-  fprintf(stderr, "transver: %lu violation%s\n", runtime.violations,
-          runtime.violations == 1 ? "" : "s");
+  fprintf(stderr, "transver: %lu violation%s\n", state.violations,
+          state.violations == 1 ? "" : "s");
 }
 
-static void read_options(void) {
+void read_options(void) {
   if (runtime.is_read)
     return;
   runtime.is_read = 1;
@@ -142,25 +127,25 @@ static void read_options(void) {
       option_error("expected name=value, got", option);
     *value++ = 0;
     if (strcmp(option, "replay") == 0) {
-      runtime.replay = open_for(value, "r");
-      runtime.is_by_name = getc(runtime.replay) == '@';
-      rewind(runtime.replay);
+      state.replay = open_for(value, "r");
+      state.is_by_name = getc(state.replay) == '@';
+      rewind(state.replay);
     } else if (strcmp(option, "log") == 0) {
-      runtime.log = open_for(value, "w");
+      state.log = open_for(value, "w");
     } else if (strcmp(option, "report") == 0) {
       if (strlen(value) >= sizeof runtime.report)
         option_error("file name too long:", value);
       strcpy(runtime.report, value);
     } else if (strcmp(option, "seed") == 0) {
       char *end;
-      runtime.is_random = 1;
-      runtime.seed = strtoull(value, &end, 0);
+      state.is_random = 1;
+      state.seed = strtoull(value, &end, 0);
       if (end == value || *end)
         option_error("invalid number", value);
     } else if (strcmp(option, "endless") == 0) {
-      runtime.is_endless = 1;
+      state.is_endless = 1;
     } else if (strcmp(option, "unread") == 0) {
-      runtime.is_unread = 1;
+      state.is_unread = 1;
     } else if (strcmp(option, "halt") == 0) {
       runtime.continues = strcmp(value, "0") == 0;
     } else if (!set_monitor_option(option, value) && strcmp(option, "explain") != 0 &&
@@ -172,42 +157,87 @@ static void read_options(void) {
   errno = error;
 }
 
-static unsigned frames(void **into) {
-#if defined(__GLIBC__)
-  int count = backtrace(into, MAX_FRAMES);
-  return count > 0 ? (unsigned)count : 0;
-#else
-  into[0] = 0;
-  return 0;
-#endif
-}
-
 /* Logs the call stack, including the frames of this file. */
 static void log_calls(void) {
+#if defined(__GLIBC__)
   void *addresses[MAX_FRAMES];
-  unsigned count = frames(addresses);
-  for (unsigned i = 0; i < count; i++)
-    fprintf(runtime.log, " 0x%lx", (unsigned long)((const char *)addresses[i] - __ehdr_start));
-  fprintf(runtime.log, "\n");
-  fflush(runtime.log);
-}
-static void log_place(void) {
-  if (runtime.log && !runtime.guesses)
-    log_calls();
+  const int count = backtrace(addresses, MAX_FRAMES);
+  for (int i = 0; i < count; i++)
+    fprintf(state.log, " 0x%lx", (unsigned long)((const char *)addresses[i] - __ehdr_start));
+#endif
+  fprintf(state.log, "\n");
+  fflush(state.log);
 }
 
 /* Inputs between a call with 1 and a call with 0 are not logged. They are a verifier's guesses,
  * which the library models replace with real results. */
-API void __transver_guesses(int begins) { runtime.guesses += begins ? 1 : -1; }
+API void __transver_guesses(int begins) { state.guesses += begins ? 1 : -1; }
 
 /* Brackets the calls that a slice lacks, to replay its inputs (plugin/passes/slice/Rewrite.h). */
-API void __transver_skip_inputs(int change) { runtime.skips += change; }
+API void __transver_skip_inputs(int change) { state.skips += change; }
 
-#include "stub-results.h"
+/*--- The results of stubs ---*/
+
+/* A violation may be real although it involves memory from the stub of an undefined function. It is
+ * if it depends only on the result being an allocation: the program never reads the contents, frees
+ * it, and then uses it again.
+ *
+ * The check is a replay under AddressSanitizer with the option `unread=1`. The nondeterministic
+ * values that stubs use are not logged, and their results are poisoned. If the first fault is a
+ * use after free or a double free of such a result, the line `misused` is logged. */
+
+extern void __asan_poison_memory_region(const volatile void *, size_t) __attribute__((weak));
+extern void __asan_set_error_report_callback(void (*)(const char *)) __attribute__((weak));
+extern void *__asan_get_report_address(void) __attribute__((weak));
+extern int __asan_get_report_access_type(void) __attribute__((weak));
+extern const char *__asan_get_report_description(void) __attribute__((weak));
+extern int __sanitizer_get_ownership(const volatile void *) __attribute__((weak));
+extern size_t __sanitizer_get_allocated_size(const volatile void *) __attribute__((weak));
+
+enum { MAX_HANDED = 256 };
+static struct {
+  size_t at, size;
+} handed[MAX_HANDED];
+static unsigned handed_count;
+
+static void judge_fault(const char *report) {
+  const char *kind = __asan_get_report_description();
+  const size_t at = (size_t)__asan_get_report_address();
+  (void)report;
+  if (strcmp(kind, "use-after-poison") == 0 && __asan_get_report_access_type())
+    return; /* a write to a poisoned result does not depend on its contents */
+  if (strcmp(kind, "heap-use-after-free") == 0 || strcmp(kind, "double-free") == 0)
+    for (unsigned i = 0; i < handed_count; i++)
+      if (at - handed[i].at < handed[i].size)
+        fprintf(state.log, "misused\n");
+  fflush(state.log);
+  _exit(1);
+}
+
+API void __transver_makes(void) {
+  read_options();
+  state.guesses += state.is_unread;
+}
+
+/* A stub calls this with the new allocation that it returns, or with null if it returns none. */
+API void __transver_hands(const void *block) {
+  if (!state.is_unread)
+    return;
+  if (!block || !__asan_poison_memory_region || !__sanitizer_get_ownership(block) ||
+      handed_count == MAX_HANDED)
+    _exit(1);
+  state.guesses--;
+  handed[handed_count].at = (size_t)block;
+  handed[handed_count].size = __sanitizer_get_allocated_size(block);
+  __asan_poison_memory_region(block, handed[handed_count++].size);
+  __asan_set_error_report_callback(judge_fault);
+}
+
+/*--- Inputs ---*/
 
 /* splitmix64 */
 static unsigned long long draw(void) {
-  unsigned long long z = runtime.seed += 0x9e3779b97f4a7c15u;
+  unsigned long long z = state.seed += 0x9e3779b97f4a7c15u;
   z = (z ^ (z >> 30)) * 0xbf58476d1ce4e5b9u;
   z = (z ^ (z >> 27)) * 0x94d049bb133111ebu;
   return z ^ (z >> 31);
@@ -234,38 +264,36 @@ struct input_source {
 static int next_text(struct input_source *by, char *text, size_t size) {
   char line[256];
   size_t length = strlen(by->name);
-  if (!runtime.replay || runtime.skips > 0)
+  if (!state.replay || state.skips > 0)
     return 0;
-  if (runtime.is_by_name)
-    fseek(runtime.replay, by->at, SEEK_SET);
+  if (state.is_by_name)
+    fseek(state.replay, by->at, SEEK_SET);
   do {
-    if (!fgets(line, sizeof line, runtime.replay))
+    if (!fgets(line, sizeof line, state.replay))
       return 0;
-  } while (runtime.is_by_name &&
+  } while (state.is_by_name &&
            (strncmp(line + 1, by->name, length) != 0 || line[length + 1] != ' '));
-  by->at = ftell(runtime.replay);
+  by->at = ftell(state.replay);
   line[strcspn(line, "\n")] = 0;
   const char *value = strrchr(line, ' ');
   snprintf(text, size, "%s", value ? value + 1 : line);
   return 1;
 }
 
-/* Defined if explain.c is linked. */
-API void __transver_input(const char *type, const char *value);
-API void __transver_write_steps(void);
-
 static void note(const char *type, const char *format, ...) {
   char text[64];
   va_list values;
-  if (runtime.guesses || (!runtime.log && !__transver_input))
+  if (state.guesses || (!state.log && !__transver_input))
     return;
   va_start(values, format);
   vsnprintf(text, sizeof text, format, values);
   va_end(values);
   if (__transver_input)
     __transver_input(type, text);
-  if (runtime.log)
-    fprintf(runtime.log, "%s %s", type, text);
+  if (state.log) {
+    fprintf(state.log, "%s %s", type, text);
+    log_calls();
+  }
 }
 
 static unsigned long long integer(struct input_source *by) {
@@ -273,7 +301,7 @@ static unsigned long long integer(struct input_source *by) {
   read_options();
   if (next_text(by, text, sizeof text))
     return text[0] == '-' ? (unsigned long long)strtoll(text, 0, 0) : strtoull(text, 0, 0);
-  return runtime.is_random && !runtime.replay ? draw_number() : 0;
+  return state.is_random && !state.replay ? draw_number() : 0;
 }
 
 static double number(struct input_source *by) {
@@ -281,22 +309,11 @@ static double number(struct input_source *by) {
   read_options();
   if (next_text(by, text, sizeof text))
     return strtod(text, 0);
-  if (!runtime.is_random || runtime.replay)
+  if (!state.is_random || state.replay)
     return 0;
   double small = (double)(long long)draw_number();
   return draw() % 2 ? small : small / 3;
 }
-
-#define INTEGER(name, type, format, printed)    \
-  API type __VERIFIER_nondet_##name(void) {     \
-    static struct input_source by = {#name, 0}; \
-    type value = (type)integer(&by);            \
-    note(#type, format, (printed)value);        \
-    log_place();                                \
-    return value;                               \
-  }
-#define SIGNED(name, type) INTEGER(name, type, "%lld", long long)
-#define UNSIGNED(name, type) INTEGER(name, type, "%llu", unsigned long long)
 
 #ifdef TRANSVER_ENDS
 /* Returns 1 in a child process that may use MILLISECONDS of CPU time. The parent waits for it, and
@@ -336,9 +353,9 @@ void __transver_on_hang(const struct HangReply *reply) {
   __transver_hang_settings.is_paused = 1;
   if (reply->SP && try_in_child(50))
     return;
-  fprintf(runtime.log, "hang %s\nreach_error 0x%lx\n", reply->Message,
+  fprintf(state.log, "hang %s\nreach_error 0x%lx\n", reply->Message,
           (unsigned long)((uintptr_t)reply->PC - (uintptr_t)__ehdr_start));
-  fflush(runtime.log);
+  fflush(state.log);
   abort();
 }
 
@@ -356,93 +373,54 @@ __attribute__((constructor(101))) static void start_hang_detector(void) {
 
 /* Returns whether the replay file has another input. */
 static int has_input(void) {
-  const int next = runtime.replay ? getc(runtime.replay) : EOF;
+  const int next = state.replay ? getc(state.replay) : EOF;
   if (next != EOF)
-    ungetc(next, runtime.replay);
+    ungetc(next, state.replay);
   return next != EOF;
 }
 
 API _Bool __VERIFIER_nondet_bool(void) {
   static struct input_source by = {"bool", 0};
   read_options();
-  if (runtime.is_endless && !has_input())
+  if (state.is_endless && !has_input())
     return saves(__builtin_return_address(0));
   _Bool value = integer(&by) & 1;
   note("_Bool", "%d", value);
-  log_place();
   return value;
 }
-SIGNED(char, char)
-SIGNED(schar, signed char)
-UNSIGNED(uchar, unsigned char)
-UNSIGNED(u8, unsigned char)
-SIGNED(short, short)
-UNSIGNED(ushort, unsigned short)
-UNSIGNED(u16, unsigned short)
-SIGNED(int, int)
-UNSIGNED(uint, unsigned)
-UNSIGNED(u32, unsigned)
-UNSIGNED(unsigned, unsigned)
-SIGNED(long, long)
-UNSIGNED(ulong, unsigned long)
-SIGNED(longlong, long long)
-UNSIGNED(ulonglong, unsigned long long)
-UNSIGNED(u64, unsigned long long)
-UNSIGNED(size_t, size_t)
-SIGNED(loff_t, long long)
-UNSIGNED(sector_t, unsigned long)
-#ifdef __SIZEOF_INT128__
-API __int128 __VERIFIER_nondet_int128(void) {
-  static struct input_source by = {"int128", 0};
-  long long value = (long long)integer(&by);
-  note("__int128", "%lld", value);
-  log_place();
-  return value;
-}
-API unsigned __int128 __VERIFIER_nondet_uint128(void) {
-  static struct input_source by = {"uint128", 0};
-  unsigned long long value = integer(&by);
-  note("unsigned __int128", "%llu", value);
-  log_place();
-  return value;
-}
-#endif
-#define FLOATING(name, type)                    \
+
+/* DRAWN takes the value from `by`. The other arguments print `value`. */
+#define NONDET(name, type, drawn, ...)          \
   API type __VERIFIER_nondet_##name(void) {     \
     static struct input_source by = {#name, 0}; \
-    type value = (type)number(&by);             \
-    note(#type, "%a", (double)value);           \
-    log_place();                                \
+    type value = (type)(drawn);                 \
+    note(#type, __VA_ARGS__);                   \
     return value;                               \
   }
-FLOATING(float, float)
-FLOATING(double, double)
-#define POINTER(name, type)                         \
-  API type __VERIFIER_nondet_##name(void) {         \
-    static struct input_source by = {#name, 0};     \
-    type value = (type)(unsigned long)integer(&by); \
-    note(#type, "0x%lx", (unsigned long)value);     \
-    log_place();                                    \
-    return value;                                   \
-  }
-POINTER(pointer, void *)
-POINTER(charp, char *)
-POINTER(pchar, char *)
+#define INTEGER(name, type)                                                             \
+  NONDET(name, type, EXTENDED(type, integer(&by)), IS_UNSIGNED(type) ? "%llu" : "%lld", \
+         (long long)value)
+#define POINTER(name, type) \
+  NONDET(name, type, (unsigned long)integer(&by), "0x%lx", (unsigned long)value)
+NONDET_INTEGERS(INTEGER)
+NONDET_POINTERS(POINTER)
+NONDET(float, float, number(&by), "%a", (double)value)
+NONDET(double, double, number(&by), "%a", value)
 
 /* Returns how many of the next SIZE bytes are zero according to a line `zeros NUMBER` or the end
  * of the replay file. */
 static size_t next_zeros(size_t size) {
   char line[256];
   read_options();
-  if (!runtime.replay || runtime.is_by_name)
+  if (!state.replay || state.is_by_name)
     return 0;
-  long at = ftell(runtime.replay);
-  if (!fgets(line, sizeof line, runtime.replay))
+  long at = ftell(state.replay);
+  if (!fgets(line, sizeof line, state.replay))
     return size;
   size_t zeros = 0;
   if (sscanf(line, "zeros %zu", &zeros) == 1)
     return zeros < size ? zeros : size;
-  fseek(runtime.replay, at, SEEK_SET);
+  fseek(state.replay, at, SEEK_SET);
   return 0;
 }
 
@@ -476,38 +454,38 @@ static void log_bytes(const void *from, size_t size) {
   static size_t all;
   all += size;
   for (size_t i = 0; i < size && all <= max; i++)
-    fprintf(runtime.log, "%02x", ((const unsigned char *)from)[i]);
+    fprintf(state.log, "%02x", ((const unsigned char *)from)[i]);
 }
 API void __transver_given(char how, const void *from, size_t size) {
   read_options();
-  if (!runtime.log)
+  if (!state.log)
     return;
-  fprintf(runtime.log, "given %c ", how);
+  fprintf(state.log, "given %c ", how);
   log_bytes(from, size);
-  fprintf(runtime.log, "\n");
-  fflush(runtime.log);
+  fprintf(state.log, "\n");
+  fflush(state.log);
 }
 
 /* Logs the contents of a file from offset AT (files.c). */
 API void __transver_given_file(const char *name, long at, const void *from, size_t size) {
   read_options();
-  if (!runtime.log)
+  if (!state.log)
     return;
-  fprintf(runtime.log, "given f ");
+  fprintf(state.log, "given f ");
   log_bytes(name, strlen(name));
-  fprintf(runtime.log, " %ld ", at);
+  fprintf(state.log, " %ld ", at);
   log_bytes(from, size);
-  fprintf(runtime.log, "\n");
-  fflush(runtime.log);
+  fprintf(state.log, "\n");
+  fflush(state.log);
 }
 
 /* Logs whether the candidate precondition `what` holds in this execution. The
  * other parameters are the fields of Precondition (plugin/passes/entry/Conditions.h). */
 API void __transver_need(int cost, const char *what, int expression_length, int holds) {
   read_options();
-  if (runtime.log) {
-    fprintf(runtime.log, "need %d %d %d %s\n", holds, cost, expression_length, what);
-    fflush(runtime.log);
+  if (state.log) {
+    fprintf(state.log, "need %d %d %d %s\n", holds, cost, expression_length, what);
+    fflush(state.log);
   }
 }
 
@@ -520,10 +498,10 @@ API void __VERIFIER_atomic_end(void) {}
 
 API void reach_error(void) {
   read_options();
-  if (runtime.is_unread)
-    return; /* keep running until the sanitizer sees the fault (stub-results.h) */
-  if (runtime.log) {
-    fprintf(runtime.log, "reach_error");
+  if (state.is_unread)
+    return; /* keep running until the sanitizer sees the fault */
+  if (state.log) {
+    fprintf(state.log, "reach_error");
     log_calls();
   }
   if (!runtime.continues) {
@@ -533,13 +511,13 @@ API void reach_error(void) {
     fflush(0);
     abort();
   }
-  if (runtime.violations++ == 0 && !*runtime.report)
+  if (state.violations++ == 0 && !*runtime.report)
     atexit(report_count);
   const void *place = __transver_where ? __transver_where : __builtin_return_address(0);
-  for (unsigned i = 0; i < runtime.place_count; i++)
-    if (runtime.places[i] == place)
+  for (unsigned i = 0; i < state.place_count; i++)
+    if (state.places[i] == place)
       return;
-  if (runtime.place_count < MAX_PLACES)
-    runtime.places[runtime.place_count++] = place;
+  if (state.place_count < MAX_PLACES)
+    state.places[state.place_count++] = place;
   report_violation();
 }

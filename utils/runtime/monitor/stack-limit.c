@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Part of monitor.c. Implements STACK_LIMIT(). An automaton counts only the variables of each
- * frame, so the real stack usually overflows first. A signal handler reports that. */
+/* Implements STACK_LIMIT(). An automaton counts only the variables of each frame, so the real
+ * stack usually overflows first. A signal handler reports that. */
+#include "reports.h"
+#include <link.h>
+#include <sys/auxv.h>
+#include <sys/mman.h>
 
 #pragma weak pthread_key_create
 #pragma weak pthread_setspecific

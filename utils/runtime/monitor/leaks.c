@@ -1,9 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Part of monitor.c. Runs LeakSanitizer at exit, where it cannot harm a correct program.
+/* Runs LeakSanitizer at exit, where it cannot harm a correct program.
  *
  * LeakSanitizer does not look for pointers in the program's own mappings, such as pools and the
  * stacks of coroutines. transver-cc therefore links with --wrap for the functions that make them.
  */
+#include "sanitizers.h"
+#include "standard-error.h"
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/uio.h>
+#include <unistd.h>
 
 OPTIONAL int __lsan_do_recoverable_leak_check(void);
 OPTIONAL void __lsan_register_root_region(const void *, size_t);

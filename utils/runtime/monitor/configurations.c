@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Part of monitor.c. Runs a nondeterministic automaton by an on-the-fly subset construction.
+/* Runs a nondeterministic automaton by an on-the-fly subset construction.
  *
  * A configuration is a state with values for the variables. At each operation (a step), the
  * instrumented code runs its transitions in a loop (plugin/weave/write/Monitor.h). Each iteration
@@ -11,6 +11,10 @@
  * value that it compares the key with, and the member with that key leaves the group to run on its
  * own. The other members would have taken the same path, so they share the result. Any other use
  * of the key, a choice or a failure restricts the result to the member that ran. */
+#include "reports.h"
+#include "standard-error.h"
+#include <stdarg.h>
+#include <string.h>
 
 enum { MAX_VARIABLES = 64, MAX_GROUPS = 1 << 14, MAX_CHOICES = 64 };
 
@@ -380,5 +384,5 @@ API int __transver_step_fails(const char *where, const char *message, const char
   } else if (member->origin && !step.choices_fixed) {
     ++(*known)->count;
   }
-  return !runtime.continues && !suppressions;
+  return !runtime.continues && !has_suppressions();
 }

@@ -1,8 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Part of monitor.c. The client of the hang detector (hangs.h), if that is linked. */
-
+/* The client of the hang detector (hangs.h), if that is linked. */
 #include "../hangs/hangs.h"
+#include "reports.h"
+#include "standard-error.h"
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/resource.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
 #pragma weak __transver_hang_settings
 #pragma weak __transver_catch_recursion
 #pragma weak __transver_examine_signal
@@ -38,27 +45,15 @@ API void __transver_report_hang(const struct HangReply *reply) {
   }
   snprintf(text, sizeof text, "%s: %s", reply->Location,
            reply->Verdict == HangDeepRecursion ? "stack-overflow" : "termination");
-  /* reach_error() identifies a location by its address. */
-  static struct location {
-    struct location *next;
-    const char *text;
-  } *locations;
   lock();
-  struct location *where = locations;
-  while (where && strcmp(where->text, text) != 0)
-    where = where->next;
-  if (!where) {
-    *(where = allocate(sizeof *where)) =
-        (struct location){locations, copy_text(text, strlen(text))};
-    locations = where;
-  }
+  const char *where = intern(text);
   unlock();
   struct finding finding = {0, reply->Message, "", 0, 0, 1};
   if (reply->Verdict == HangNoProgress)
-    warn_of_hang(where->text, reply);
+    warn_of_hang(where, reply);
   else
     raise_violation(
-        (struct violation){where->text, (void *)(uintptr_t)reply->PC, &finding, reply->Details, 0});
+        (struct violation){where, (void *)(uintptr_t)reply->PC, &finding, reply->Details, 0});
 }
 
 void __transver_on_hang(const struct HangReply *reply) {
