@@ -4,10 +4,11 @@
 #include "weave/ghost/Blocks.h"
 #include "automaton/Monitors.h"
 #include "product/Nodes.h"
+#include "support/Library.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "weave/discharge/UntrackedPointers.h"
 #include "weave/ghost/Arrays.h"
-#include "weave/ghost/ObjectSizes.h"
 #include "weave/ghost/Watched.h"
 #include "weave/runtime/NativeRuntime.h"
 #include "weave/unit/Names.h"
@@ -111,6 +112,57 @@ SmallVector<c::Substitution, 12> holesOfSet(const std::string &Stem,
   return Substitutions;
 }
 
+/// Returns the sizes in bytes of the largest allocation and the largest local
+/// variable. \p Otherwise stands for each size that is not constant.
+///
+/// A search without a loop has a fixed reach. These sizes make it cover the
+/// objects whose sizes are constant, and no more, since a verifier pays for
+/// each word.
+std::pair<uint64_t, uint64_t> findLargestObjects(const ASTContext &Context,
+                                                 uint64_t Otherwise) {
+  uint64_t Block = 0, Variable = 0;
+  const auto SizeOf = [&](const CallExpr &Call, unsigned First, unsigned Last) {
+    uint64_t Product = 1;
+    for (unsigned I = First; I <= Last; ++I) {
+      Expr::EvalResult Factor;
+      if (I >= Call.getNumArgs() ||
+          !Call.getArg(I)->EvaluateAsInt(Factor, Context))
+        return Otherwise;
+      Product *= Factor.Val.getInt().getLimitedValue(UINT32_MAX);
+    }
+    return Product;
+  };
+  const auto Visit = [&](const Stmt *S) {
+    if (const auto *Declarations = dyn_cast<DeclStmt>(S))
+      for (const Decl *D : Declarations->decls())
+        if (const auto *V = dyn_cast<VarDecl>(D);
+            V && !V->getType()->isIncompleteType())
+          Variable = std::max<uint64_t>(
+              Variable,
+              V->getType()->isConstantSizeType()
+                  ? Context.getTypeSizeInChars(V->getType()).getQuantity()
+                  : Otherwise);
+    const auto *Call = dyn_cast<CallExpr>(S);
+    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    if (!F)
+      return;
+    Block = std::max(Block,
+                     has(*F, Trait::SizedBy1)      ? SizeOf(*Call, 0, 0)
+                     : has(*F, Trait::SizedBy2)    ? SizeOf(*Call, 1, 1)
+                     : has(*F, Trait::SizedByBoth) ? SizeOf(*Call, 0, 1)
+                     : !F->hasBody() && (has(*F, Trait::AllocatesAt1) ||
+                                         (F->getReturnType()->isPointerType() &&
+                                          externalOf(*F) != External::Pure))
+                         ? Otherwise
+                         : 0);
+  };
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->doesThisDeclarationHaveABody())
+      forEachIn(F->getBody(), Visit);
+  return {Block, Variable};
+}
+
 /// Returns true if \p Root reads one of the automaton variables \p Locals.
 bool reads(const CExpr &Root, llvm::ArrayRef<Local> Locals) {
   return hasNode(Root, [&](const CExpr &E) {
@@ -210,9 +262,9 @@ Blocks::Set &Blocks::get(unsigned Index, StringRef Name) {
                              Unit.Opts.ScanBytes),
           Step);
     };
-    const ObjectSizes Largest(Unit.Context, UsualBytes);
-    S.BlockStrides = Strides(Largest.Block);
-    S.VariableStrides = Strides(Largest.Variable);
+    const auto [Block, Variable] = findLargestObjects(Unit.Context, UsualBytes);
+    S.BlockStrides = Strides(Block);
+    S.VariableStrides = Strides(Variable);
   }
   return S;
 }
