@@ -12,7 +12,6 @@
 #include "product/Match.h"
 #include "product/ObservedEdges.h"
 #include "product/TransitionFilter.h"
-#include "support/Convert.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "clang/Basic/SourceManager.h"

@@ -19,7 +19,8 @@ LoopOutcome negate(LoopOutcome O) {
 /// Atom evaluates to Truth. Sets Found to whether Atom occurs in Cond.
 LoopOutcome decide(const Expr *Cond, const Expr *Atom, bool Truth,
                    bool &Found) {
-  // This also looks through `__extension__`, _Generic and __builtin_choose_expr.
+  // This also looks through `__extension__`, _Generic and
+  // __builtin_choose_expr.
   Cond = Cond->IgnoreParenCasts();
   Found = false;
   if (Cond == Atom->IgnoreParenCasts()) {

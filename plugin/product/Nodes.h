@@ -44,8 +44,8 @@ inline llvm::SmallVector<const CExpr *, 4> expressionsOf(const Action &Act) {
   return All;
 }
 
-/// Returns the name that \p E calls: that of a function or a building block. Returns
-/// an empty string if \p E is null or no such call.
+/// Returns the name that \p E calls: that of a function or a building block.
+/// Returns an empty string if \p E is null or no such call.
 inline llvm::StringRef calleeName(const CExpr *E) {
   return E && E->K == CExpr::Kind::Call &&
                  E->Operands[0]->K == CExpr::Kind::Name

@@ -250,13 +250,13 @@ void buildProduct(
     Possible.emplace_back(*O.A);
   bool KeepCFAs = false;
   for (unsigned A = 0; A < Automata.size(); ++A) {
-    // The reachable states do not matter if there is only one, or if each loop or
-    // function has an instance, which tracks its state at run time.
+    // The reachable states do not matter if there is only one, or if each loop
+    // or function has an instance, which tracks its state at run time.
     const Automaton &Own = *Automata[A].A;
     if (Own.States.size() == 1 || Own.isPerLoopOrFunction())
       continue;
-    // A state variable is needed if code in other units, or code that runs after
-    // the exit handlers, must read the automaton's state.
+    // A state variable is needed if code in other units, or code that runs
+    // after the exit handlers, must read the automaton's state.
     NeedsState[A] =
         Unit.IsPart || (Unit.HasExitHandlers && !reactionsAtEnd(Own).empty());
     Reach[A] = std::make_unique<Reachability>(Unit, Automata[A]);

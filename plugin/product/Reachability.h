@@ -47,7 +47,8 @@ private:
   /// An edge between two places, which are groups of merged CFA locations.
   struct Step {
     unsigned From = 0, To = 0;
-    /// Indices into Reactions. Those of a call precede it, since its return is a separate edge.
+    /// Indices into Reactions. Those of a call precede it, since its return is
+    /// a separate edge.
     unsigned Begin = 0, End = 0;
     /// For a call, the index in Groups of its possible callees; otherwise None.
     unsigned Group = None;

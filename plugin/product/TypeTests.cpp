@@ -6,10 +6,8 @@
 
 #include "product/Access.h"
 #include "product/Product.h"
-#include "support/Compat.h"
 #include "support/Convert.h"
 #include "support/Fits.h"
-#include "support/Library.h"
 #include "support/ModelCode.h"
 #include <optional>
 

@@ -12,7 +12,6 @@
 #include "analysis/value/WrappingBounds.h"
 #include "output/ProgramFacts.h"
 #include "output/Report.h"
-#include "product/Access.h"
 #include "product/Nodes.h"
 #include "support/Library.h"
 #include "support/Locations.h"

@@ -9,8 +9,9 @@ using namespace clang;
 
 namespace transver {
 
-/// Puts AssertionMarker before the first function of the main file from which on a macro can follow each
-/// call of the C library's assertion function with `abort()`.
+/// Puts AssertionMarker before the first function of the main file from which
+/// on a macro can follow each call of the C library's assertion function with
+/// `abort()`.
 static void markAssertions(UnitWeave &Unit) {
   const TokenBuffer &Tokens = Unit.Tokens;
   const FunctionDecl *F = functionNamed("__assert_fail", Unit.Context),
@@ -38,9 +39,9 @@ static void markAssertions(UnitWeave &Unit) {
     }
 }
 
-/// Returns true if the input declares ReachError as a function without parameters
-/// and does not define it, so that the instrumentation can call it to report an
-/// error.
+/// Returns true if the input declares ReachError as a function without
+/// parameters and does not define it, so that the instrumentation can call it
+/// to report an error.
 static bool hasUsableErrorFunction(const ASTContext &Context) {
   const DeclContextLookupResult Found = lookupGlobal(ReachError, Context);
   return !Found.empty() && llvm::all_of(Found, [](const NamedDecl *D) {

@@ -10,10 +10,8 @@
 #include "automaton/Embedded.h"
 #include "automaton/Monitors.h"
 #include "output/Report.h"
-#include "product/Access.h"
 #include "product/Nodes.h"
 #include "product/Product.h"
-#include "support/Compat.h"
 #include "support/DataModel.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
@@ -44,10 +42,10 @@ namespace transver {
 
 namespace {
 
-/// Appends to \p Observations the instances of the automata in \p Woven, and to \p Names their names.
-/// Normally an automaton has one instance. An automaton declared FOR EACH
-/// ALLOCATION has one per allocation call, named after the location of the
-/// call.
+/// Appends to \p Observations the instances of the automata in \p Woven, and to
+/// \p Names their names. Normally an automaton has one instance. An automaton
+/// declared FOR EACH ALLOCATION has one per allocation call, named after the
+/// location of the call.
 void createObservations(UnitCFAs &CFAs, llvm::ArrayRef<WovenAutomaton> Woven,
                         std::vector<Observation> &Observations,
                         std::vector<std::string> &Names) {
@@ -406,7 +404,8 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
       Report.setChecksAtExit(S.Automaton);
     EndIsWoven = true;
   }
-  // Count the active calls of `main` if something applies only to the outermost.
+  // Count the active calls of `main` if something applies only to the
+  // outermost.
   const auto IsForOutermost = [](const Site &S) {
     return S.anyAlternative(std::mem_fn(&Alternative::OutermostOnly));
   };

@@ -2,16 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/AutomatonQueries.h"
-#include "analysis/value/IntervalTransfer.h"
-#include "product/Access.h"
 #include "product/Match.h"
 #include "product/Nodes.h"
 #include "product/Product.h"
-#include "support/Compat.h"
 #include "support/HiddenAccesses.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "support/Types.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/Decl.h"
 #include "clang/Basic/SourceManager.h"

@@ -5,12 +5,10 @@
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/races/Races.h"
 #include "analysis/value/IntervalAnalysis.h"
-#include "analysis/value/MemoryFacts.h"
 #include "analysis/value/StackUsage.h"
 #include "product/Nodes.h"
 #include "support/Library.h"
 #include "support/Types.h"
-#include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/StaticProof.h"
 #include "weave/ghost/Blocks.h"
 

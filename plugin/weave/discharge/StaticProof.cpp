@@ -3,11 +3,10 @@
 
 #include "weave/discharge/StaticProof.h"
 #include "analysis/effects/PointerAlignment.h"
+#include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/MemoryFacts.h"
-#include "support/Compat.h"
 #include "support/Convert.h"
 #include "support/Library.h"
-#include "support/ModelCode.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
@@ -32,7 +31,8 @@ struct Values {
 Values truth(bool MayFail, bool MayHold) {
   return {{APInt(Bits, MayFail ? 0 : 1), APInt(Bits, MayHold ? 1 : 0)}};
 }
-/// Any value but 0.
+
+/// Returns the range of all positive values.
 Values positive() {
   return {{APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)}, true};
 }

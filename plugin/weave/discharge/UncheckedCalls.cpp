@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/discharge/UncheckedCalls.h"
+#include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/MemoryFacts.h"
 #include "cfa/CFA.h"
 #include "output/ProgramFacts.h"

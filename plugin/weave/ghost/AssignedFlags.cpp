@@ -4,8 +4,7 @@
 #include "weave/ghost/AssignedFlags.h"
 #include "product/Nodes.h"
 #include "support/Types.h"
-#include "weave/discharge/AutomatonQueries.h"
-#include "weave/discharge/InferredFacts.h"
+#include "weave/ghost/Blocks.h"
 
 using namespace clang;
 

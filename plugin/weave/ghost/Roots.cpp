@@ -10,7 +10,6 @@
 #include "support/ast/LValue.h"
 #include "weave/unit/Names.h"
 #include "weave/unit/OtherUnits.h"
-#include "weave/unit/SiteText.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/shadow/ObjectPath.h"
-#include "product/Access.h"
 #include "support/ast/Children.h"
 
 using namespace clang;

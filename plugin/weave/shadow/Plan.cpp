@@ -5,7 +5,6 @@
 #include "analysis/effects/Liveness.h"
 #include "analysis/value/SimpleTermination.h"
 #include "product/LoopOutcome.h"
-#include "support/Compat.h"
 #include "support/Inputs.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"

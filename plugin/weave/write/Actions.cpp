@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "automaton/CParser.h"
+#include "automaton/Liveness.h"
 #include "output/Boilerplate.h"
 #include "shared/code/Complement.h"
 #include "weave/Origins.h"

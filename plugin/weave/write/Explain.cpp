@@ -5,7 +5,6 @@
 #include "automaton/CParser.h"
 #include "automaton/print/Print.h"
 #include "support/ModelCode.h"
-#include "weave/discharge/StaticProof.h"
 #include "weave/runtime/NativeRuntime.h"
 #include "weave/unit/Instance.h"
 #include "weave/unit/SiteText.h"

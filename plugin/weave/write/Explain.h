@@ -40,7 +40,8 @@ Code emitExplainedError(Firing &F, Codes Values, llvm::StringRef Phrase);
 
 // Calls that record events in the runtime. All are empty without explain=yes.
 
-/// Returns a call that tells the runtime that the automaton has `assigned` its variable \p Name, `entered` its state \p Name, or `saved` the program state.
+/// Returns a call that tells the runtime that the automaton has `assigned` its
+/// variable \p Name, `entered` its state \p Name, or `saved` the program state.
 Code emitEvent(Firing &F, llvm::StringRef Event, llvm::StringRef Name = "");
 /// Returns a call that tells the runtime about a new loop iteration. Returns
 /// empty code unless the current transition F.Alt compares the program state

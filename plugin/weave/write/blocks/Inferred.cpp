@@ -4,7 +4,6 @@
 #include "analysis/value/StackUsage.h"
 #include "support/Convert.h"
 #include "weave/discharge/InferredFacts.h"
-#include "weave/ghost/AssignedFlags.h"
 #include "weave/unit/Instance.h"
 #include "weave/write/Firing.h"
 
