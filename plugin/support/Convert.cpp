@@ -4,6 +4,7 @@
 #include "support/Convert.h"
 #include "support/Compat.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
@@ -43,11 +44,8 @@ Interval preservedRange(const Expr *E, const ASTContext &Context) {
   unsigned Width = compat::bitWidth(*Field, Context);
   if (Field->getType()->isBooleanType() || !Width)
     return intervalOfType(Field->getType(), Context);
-  if (bare(Field->getType(), Context)->isSignedIntegerType())
-    return {APInt::getSignedMinValue(Width).sext(Interval::IntervalBits),
-            APInt::getSignedMaxValue(Width).sext(Interval::IntervalBits)};
-  return {APInt(Interval::IntervalBits, 0),
-          APInt::getMaxValue(Width).zext(Interval::IntervalBits)};
+  return intervalOfBits(Width,
+                        bare(Field->getType(), Context)->isSignedIntegerType());
 }
 
 Code keepsFloating(const Conversion &C, const Code &Value) {
@@ -89,10 +87,7 @@ bool getConversion(const Expr *E, const ASTContext &Context, Conversion &C) {
     C.Left = Compound ? LValue : B->getRHS();
     C.Right = Compound ? B->getRHS() : nullptr;
     if (Compound)
-      C.Operator =
-          BinaryOperator::getOpcodeStr(
-              BinaryOperator::getOpForCompoundAssignment(Compound->getOpcode()))
-              .str();
+      C.Operator = BinaryOperator::getOpcodeStr(plainOpcode(*B)).str();
     C.From = bare(Compound ? Compound->getComputationResultType()
                            : B->getRHS()->getType(),
                   Context);

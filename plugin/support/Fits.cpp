@@ -4,6 +4,7 @@
 #include "support/Fits.h"
 #include "support/Compat.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "clang/Basic/TargetInfo.h"
 
 using namespace clang;
@@ -14,36 +15,9 @@ namespace {
 
 constexpr unsigned Bits = Interval::IntervalBits;
 
-bool arithKind(BinaryOperatorKind Opcode, ArithKind &Kind) {
-  switch (Opcode) {
-  case BO_Add:
-  case BO_AddAssign:
-    Kind = ArithKind::Add;
-    return true;
-  case BO_Sub:
-  case BO_SubAssign:
-    Kind = ArithKind::Sub;
-    return true;
-  case BO_Mul:
-  case BO_MulAssign:
-    Kind = ArithKind::Mul;
-    return true;
-  case BO_Div:
-  case BO_DivAssign:
-    Kind = ArithKind::Div;
-    return true;
-  case BO_Rem:
-  case BO_RemAssign:
-    Kind = ArithKind::Rem;
-    return true;
-  case BO_Shl:
-  case BO_ShlAssign:
-    Kind = ArithKind::Shl;
-    return true;
-  default:
-    return false;
-  }
-}
+/// The binary operators, indexed by ArithKind.
+constexpr BinaryOperatorKind ArithOpcodes[] = {BO_Add, BO_Sub, BO_Mul,
+                                               BO_Div, BO_Rem, BO_Shl};
 
 QualType promoted(const Expr *E, const ASTContext &Context) {
   QualType Field = Context.isPromotableBitField(const_cast<Expr *>(E));
@@ -71,11 +45,8 @@ bool bitFieldInterval(const Expr *E, const ASTContext &Context,
   unsigned Width = compat::bitWidth(*Field, Context);
   if (Width == 0 || Width >= Bits)
     return false;
-  if (Field->getType()->isSignedIntegerOrEnumerationType())
-    Result = {APInt::getSignedMinValue(Width).sext(Bits),
-              APInt::getSignedMaxValue(Width).sext(Bits)};
-  else
-    Result = {APInt(Bits, 0), APInt::getMaxValue(Width).zext(Bits)};
+  Result = intervalOfBits(Width,
+                          Field->getType()->isSignedIntegerOrEnumerationType());
   return true;
 }
 
@@ -199,21 +170,20 @@ bool compute(const Expr *E, const ASTContext &Context, unsigned Depth,
 
 bool getArith(const Expr *E, const ASTContext &Context, Arith &A) {
   if (const auto *B = dyn_cast<BinaryOperator>(E)) {
-    if (!arithKind(B->getOpcode(), A.Kind))
+    const auto *Opcode = llvm::find(ArithOpcodes, plainOpcode(*B));
+    if (Opcode == std::end(ArithOpcodes))
       return false;
+    A.Kind = ArithKind(Opcode - ArithOpcodes);
     A.Left = B->getLHS();
     A.Right = B->getRHS();
     const auto *Compound = dyn_cast<CompoundAssignOperator>(B);
     A.WritesLeft = Compound != nullptr;
     QualType Type =
         Compound ? Compound->getComputationResultType() : B->getType();
+    // Clang does not consider `_Atomic int` an integer type, so strip `_Atomic`.
     if (!Type->isIntegerType() || !A.Right->getType()->isIntegerType() ||
-        !A.Left->getType()->isIntegralOrEnumerationType())
-      // Clang does not consider `_Atomic int` an integer type, so strip
-      // `_Atomic`.
-      if (!bare(A.Left->getType(), Context)->isIntegerType() ||
-          !Type->isIntegerType() || !A.Right->getType()->isIntegerType())
-        return false;
+        !bare(A.Left->getType(), Context)->isIntegerType())
+      return false;
     A.Type = bare(Type, Context);
     if (A.Kind == ArithKind::Shl)
       A.AmountType = bare(A.Right->getType(), Context);
@@ -239,18 +209,18 @@ bool getArith(const Expr *E, const ASTContext &Context, Arith &A) {
   return true;
 }
 
-Interval intervalOfType(QualType Type, const ASTContext &Context) {
-  Type = bare(Type, Context);
-  if (Type->isBooleanType())
-    return {APInt(Bits, 0), APInt(Bits, 1)};
-  unsigned Width = Context.getIntWidth(Type);
-  if (Width >= Bits / 2)
-    Width =
-        Bits / 2 - 1; // Too wide to represent; alwaysFits() rejects such types.
-  if (Type->isSignedIntegerOrEnumerationType())
+Interval intervalOfBits(unsigned Width, bool IsSigned) {
+  if (IsSigned)
     return {APInt::getSignedMinValue(Width).sext(Bits),
             APInt::getSignedMaxValue(Width).sext(Bits)};
   return {APInt(Bits, 0), APInt::getMaxValue(Width).zext(Bits)};
+}
+
+Interval intervalOfType(QualType Type, const ASTContext &Context) {
+  Type = bare(Type, Context);
+  // Wider types cannot be represented; alwaysFits() rejects them.
+  return intervalOfBits(std::min(Context.getIntWidth(Type), Bits / 2 - 1),
+                        Type->isSignedIntegerOrEnumerationType());
 }
 
 bool intervalOf(const Expr *E, const ASTContext &Context, Interval &Result,

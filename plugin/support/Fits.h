@@ -79,10 +79,8 @@ struct KnownValues {
   /// Each reachable call, paired with each of those globals that it may change.
   llvm::DenseSet<std::pair<const clang::CallExpr *, const clang::VarDecl *>>
       ChangedByCall;
-  /// HasAsyncCode is true if other code may run between two operations
-  /// (analysis/value/MemoryFacts.h). MayRereadInput is true if the input may be
-  /// infinite or read repeatedly (analysis/value/SimpleTermination.h).
-  bool HasAsyncCode = true, MayRereadInput = true;
+  /// The input may be infinite or read repeatedly (analysis/value/SimpleTermination.h).
+  bool MayRereadInput = true;
   /// The operations that no execution reaches.
   llvm::DenseSet<const clang::Stmt *> Unreachable;
   /// The interval of an integer variable at the head of a `while` or `for`
@@ -104,6 +102,8 @@ struct KnownValues {
 bool intervalOf(const clang::Expr *E, const clang::ASTContext &Context,
                 Interval &Result, const KnownValues *Known = nullptr);
 
+/// Returns the interval of all integers of \p Width bits.
+Interval intervalOfBits(unsigned Width, bool IsSigned);
 /// Returns the interval of all values of an integer type.
 Interval intervalOfType(clang::QualType Type, const clang::ASTContext &Context);
 

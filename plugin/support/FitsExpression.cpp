@@ -49,28 +49,16 @@ std::string maxOf(QualType Type, const ASTContext &Context) {
       Signed ? APInt::getSignedMaxValue(Width) : APInt::getMaxValue(Width);
   llvm::SmallString<40> Text;
   Max.toString(Text, 10, Signed);
-  std::string Suffix;
-  if (const auto *Builtin = Type->getAs<BuiltinType>())
-    switch (Builtin->getKind()) {
-    case BuiltinType::UInt:
-      Suffix = "U";
-      break;
-    case BuiltinType::Long:
-      Suffix = "L";
-      break;
-    case BuiltinType::ULong:
-      Suffix = "UL";
-      break;
-    case BuiltinType::LongLong:
-      Suffix = "LL";
-      break;
-    case BuiltinType::ULongLong:
-      Suffix = "ULL";
-      break;
-    default:
-      break;
-    }
-  return Text.str().str() + Suffix;
+  constexpr std::pair<BuiltinType::Kind, const char *> Suffixes[] = {
+      {BuiltinType::UInt, "U"},
+      {BuiltinType::Long, "L"},
+      {BuiltinType::ULong, "UL"},
+      {BuiltinType::LongLong, "LL"},
+      {BuiltinType::ULongLong, "ULL"}};
+  for (const auto &[Kind, Suffix] : Suffixes)
+    if (Type->isSpecificBuiltinType(Kind))
+      Text += Suffix;
+  return Text.str().str();
 }
 
 std::string minOf(QualType Type, const ASTContext &Context) {

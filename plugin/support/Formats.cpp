@@ -59,26 +59,6 @@ public:
   }
 };
 
-/// Returns true if \p Format may have a conversion with one of \p Letters.
-bool mayHaveConversion(StringRef Format, const ASTContext &Context,
-                       StringRef Letters) {
-  return !parsePrintfFormat(Format, Context,
-                            [&](const PrintfSpecifier &S, StringRef) {
-                              return !Letters.contains(getConversionLetter(S));
-                            });
-}
-
-bool mayHaveConversion(const CallExpr &Call, StringRef Letters) {
-  const FunctionDecl *F = Call.getDirectCallee();
-  if (!F || !F->isVariadic() || !F->getNumParams() ||
-      Call.getNumArgs() < F->getNumParams())
-    return true;
-  const auto *Format = dyn_cast<StringLiteral>(
-      Call.getArg(F->getNumParams() - 1)->IgnoreParenCasts());
-  return !Format || Format->getCharByteWidth() != 1 ||
-         mayHaveConversion(Format->getString(), F->getASTContext(), Letters);
-}
-
 /// Returns the number of bytes that \p S writes, or 0 if that is not a known
 /// constant.
 uint64_t getScannedSize(const ScanfSpecifier &S, const ASTContext &Context) {
@@ -160,12 +140,9 @@ FormatMatch checkFormat(const Expr *Format, ArrayRef<const Expr *> Arguments,
 }
 
 /// Implements mayUsePercentN().
-struct PercentNFinder final : Visitor {
+struct PercentNFinder final : UserCodeVisitor {
   explicit PercentNFinder(ASTContext &Context) : Context(Context) {
     IsFound = !TraverseDecl(Context.getTranslationUnitDecl());
-  }
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();
@@ -257,15 +234,21 @@ bool parseScanfFormat(StringRef Format, const ASTContext &Context,
 }
 
 bool printfMayWrite(StringRef Format, const ASTContext &Context) {
-  return mayHaveConversion(Format, Context, "n");
+  return !parsePrintfFormat(Format, Context,
+                            [](const PrintfSpecifier &S, StringRef) {
+                              return getConversionLetter(S) != 'n';
+                            });
 }
 
 bool printfMayWrite(const CallExpr &Call) {
-  return mayHaveConversion(Call, "n");
-}
-
-bool printfMayWriteOrFail(const CallExpr &Call) {
-  return mayHaveConversion(Call, "CSn");
+  const FunctionDecl *F = Call.getDirectCallee();
+  if (!F || !F->isVariadic() || !F->getNumParams() ||
+      Call.getNumArgs() < F->getNumParams())
+    return true;
+  const auto *Format = dyn_cast<StringLiteral>(
+      Call.getArg(F->getNumParams() - 1)->IgnoreParenCasts());
+  return !Format || Format->getCharByteWidth() != 1 ||
+         printfMayWrite(Format->getString(), F->getASTContext());
 }
 
 std::optional<std::vector<uint64_t>>

@@ -58,10 +58,6 @@ bool outputMayWrite(const clang::CallExpr &Call);
 /// call passes a pointer to a writable integer.
 bool mayUsePercentN(const clang::ASTContext &Context);
 
-/// Like printfMayWrite(), but also true for `%C` and `%S`, which fail if a wide
-/// character has no multibyte encoding.
-bool printfMayWriteOrFail(const clang::CallExpr &Call);
-
 /// How well the variadic arguments of a call match its format, from best to worst.
 enum class FormatMatch {
   Matches,

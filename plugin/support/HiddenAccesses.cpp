@@ -4,7 +4,6 @@
 #include "support/HiddenAccesses.h"
 #include "support/Compat.h"
 #include "support/Library.h"
-#include "support/ModelCode.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 
@@ -23,15 +22,12 @@ bool isAlreadyVisible(const Expr *Pointer) {
   return Object && isa<DeclRefExpr>(stripMembers(Object));
 }
 
-struct AccessFinder : Visitor {
+struct AccessFinder : UserCodeVisitor {
   std::vector<const Expr *> Found;
 
   void add(const Expr *E) {
     if (E->getType()->isPointerType() && !isAlreadyVisible(E))
       Found.push_back(E);
-  }
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   bool VisitStmt(Stmt *S) override {
     const auto *E = dyn_cast<AtomicExpr>(S);

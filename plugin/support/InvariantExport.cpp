@@ -95,12 +95,11 @@ private:
         declare(D);
     const bool IsBlockOfLoop = isa<CompoundStmt>(S) && !Around.empty() &&
                                getLoopParts(Around.back().first).second == S;
-    forEachChild(S, [&](const Stmt *Child) {
+    forAllChildren(S, [&](const Stmt *Child) {
       if (Body || IsBlockOfLoop)
         Around.back().second = Body && Child != Body ? nullptr : Child;
       if (!For || Child != For->getInit())
         walk(Child);
-      return true;
     });
     if (Body)
       Around.pop_back();
@@ -202,11 +201,7 @@ std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
       AddressTaken.insert(namedVariable(U->getSubExpr()));
   });
   const auto Pass = [&](const Stmt *S) {
-    const auto *U = dyn_cast<UnaryOperator>(S);
-    const auto *B = dyn_cast<BinaryOperator>(S);
-    const Expr *Target = U && U->isIncrementDecrementOp() ? U->getSubExpr()
-                         : B && B->isAssignmentOp()       ? B->getLHS()
-                                                          : nullptr;
+    const Expr *Target = targetOf(S);
     if (Target && namedVariable(Target))
       Kept.remove(namedVariable(Target));
     else if (Target || isa<CallExpr, AsmStmt, AtomicExpr>(S))

@@ -136,21 +136,11 @@ bool has(const FunctionDecl &F, Trait T) {
 }
 
 bool namesAny(ASTContext &Unit, Trait T) {
-  struct Finder : Visitor {
-    explicit Finder(Trait T) : T(T) {}
-    bool TraverseFunctionDecl(FunctionDecl *F) override {
-      return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
-    }
-    bool VisitDeclRefExpr(DeclRefExpr *E) override {
-      const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
-      IsFound |= F && !hasOwnBody(*F) && has(*F, T);
-      return !IsFound;
-    }
-    const Trait T;
-    bool IsFound = false;
-  } Find(T);
-  Find.TraverseDecl(Unit.getTranslationUnitDecl());
-  return Find.IsFound;
+  return anyInUserCode(Unit, [&](const Stmt *S) {
+    const auto *Name = dyn_cast<DeclRefExpr>(S);
+    const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+    return F && !hasOwnBody(*F) && has(*F, T);
+  });
 }
 
 bool isVerifierIntrinsic(const FunctionDecl &F) {

@@ -17,13 +17,10 @@ using namespace clang;
 namespace transver {
 namespace {
 
-class SourceFinder : public Visitor {
+class SourceFinder : public UserCodeVisitor {
 public:
   explicit SourceFinder(ASTContext &Context) : Context(Context) {}
 
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
-  }
   bool VisitStmt(Stmt *S) override {
     if (std::optional<StringRef> Text = literal(S);
         Text && Text->contains("/dev"))
@@ -198,56 +195,34 @@ bool mayFeedItself(ASTContext &Unit) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->doesThisDeclarationHaveABody() || isModelCode(*F))
       continue;
-    bool Feeds = false, HasCycle = false;
-    forEachIn(F->getBody(), [&](const Stmt *S) {
-      HasCycle |= isa<LabelStmt>(S);
-      Feeds =
-          Feeds || (isa<WhileStmt, DoStmt, ForStmt>(S) && readsAndWrites(*S));
-    });
-    if (Feeds ||
-        (readsAndWrites(*F->getBody()) && (HasCycle || mayRecurse(*F))))
+    if (anyIn(F->getBody(), [](const Stmt *S) {
+          return isa<WhileStmt, DoStmt, ForStmt>(S) && readsAndWrites(*S);
+        }))
+      return true;
+    if (readsAndWrites(*F->getBody()) &&
+        (containsNode<LabelStmt>(F->getBody()) || mayRecurse(*F)))
       return true;
   }
   return false;
 }
 
 /// Detects calls that rewind the input, and writes to `stdin` or `optind`.
-class RewindFinder : public Visitor {
-public:
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
+bool rewindsInput(const Stmt *S) {
+  if (const auto *Name = dyn_cast<DeclRefExpr>(S)) {
+    const auto *F = dyn_cast<FunctionDecl>(Name->getDecl());
+    return F && has(*F, Trait::RewindsInput);
   }
-  bool VisitDeclRefExpr(DeclRefExpr *E) override {
-    const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
-    return !(IsFound |=
-             F && F->getIdentifier() && has(*F, Trait::RewindsInput));
-  }
-  bool VisitBinaryOperator(BinaryOperator *E) override {
-    return !E->isAssignmentOp() || noteWrite(E->getLHS());
-  }
-  bool VisitUnaryOperator(UnaryOperator *E) override {
-    return !(E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf) ||
-           noteWrite(E->getSubExpr());
-  }
-  bool IsFound = false;
-
-private:
-  static bool isInput(const VarDecl &V) {
-    return V.hasExternalFormalLinkage() && V.getIdentifier() &&
-           (V.getName() == "stdin" || V.getName() == "optind");
-  }
-  bool noteWrite(const Expr *LValue) {
-    const VarDecl *V = namedVariable(LValue);
-    return !(IsFound |= V && isInput(*V));
-  }
-};
+  const Expr *Written = assignedOrAddressedBy(S);
+  const VarDecl *V = Written ? namedVariable(Written) : nullptr;
+  return V && V->hasExternalFormalLinkage() && V->getIdentifier() &&
+         (V->getName() == "stdin" || V->getName() == "optind");
+}
 
 } // namespace
 
 bool mayRereadInput(ASTContext &Unit) {
-  RewindFinder Read;
-  Read.TraverseDecl(Unit.getTranslationUnitDecl());
-  return Read.IsFound || classifyInputSources(Unit) == Sources::Endless;
+  return anyInUserCode(Unit, rewindsInput) ||
+         classifyInputSources(Unit) == Sources::Endless;
 }
 
 /// Returns true if one of \p Calls may open a file. Visits each function once.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "support/TripCountEstimate.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
@@ -74,9 +75,8 @@ public:
   }
 
   bool TraverseForStmt(ForStmt *S) override {
-    if (S->getInit() && !TraverseStmt(S->getInit()))
-      return false;
-    return loop(S->getForLoc(), S->getCond(), S->getInc(), S->getBody());
+    return TraverseStmt(S->getInit()) &&
+           loop(S->getForLoc(), S->getCond(), S->getInc(), S->getBody());
   }
   bool TraverseWhileStmt(WhileStmt *S) override {
     return loop(S->getWhileLoc(), S->getCond(), nullptr, S->getBody());
@@ -139,7 +139,7 @@ private:
       return {Step::Adds, U->isIncrementOp() ? 1 : -1};
     if (const auto *B = dyn_cast<BinaryOperator>(E);
         B && B->isAssignmentOp() && variable(B->getLHS()) == &V) {
-      BinaryOperatorKind K = B->getOpcode();
+      BinaryOperatorKind K = plainOpcode(*B);
       const Expr *By = B->getRHS();
       if (K == BO_Assign) { // `n = n / 2`
         const auto *Right = dyn_cast<BinaryOperator>(By->IgnoreParenImpCasts());
@@ -147,8 +147,6 @@ private:
           return {};
         K = Right->getOpcode();
         By = Right->getRHS();
-      } else {
-        K = BinaryOperator::getOpForCompoundAssignment(K);
       }
       const Number Value = valueOf(By);
       if (!Value)
@@ -246,11 +244,8 @@ private:
                B->getRHS()->isEvaluatable(Context)});
     }
     // Forget the variables that the loop modifies.
-    for (Stmt *Part :
-         {static_cast<Stmt *>(Condition), Body, static_cast<Stmt *>(Increment)})
-      if (Part && !TraverseStmt(Part))
-        return false;
-    return true;
+    return TraverseStmt(Condition) && TraverseStmt(Body) &&
+           TraverseStmt(Increment);
   }
 
   static constexpr uint64_t Many = 1 << 24;

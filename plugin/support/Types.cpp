@@ -19,11 +19,6 @@ PrintingPolicy policy(const ASTContext &Context) {
   return Policy;
 }
 
-/// Returns true if Tag has neither a name nor a typedef name.
-bool isNameless(const TagDecl &Tag) {
-  return !Tag.getIdentifier() && !Tag.getTypedefNameForAnonDecl();
-}
-
 /// Returns true if the spelling of Type is valid only at its original location,
 /// as with `typeof (p->next)` or an attribute from a macro.
 bool hasLocalSpelling(QualType Type, const ASTContext &Context) {
@@ -74,21 +69,20 @@ const TypeDecl *namedBy(QualType Type) {
       return Typedef->getDecl();
     if (const TagDecl *Tag = Type->getAsTagDecl())
       return Tag;
-    if (const auto *Pointer = Type->getAs<PointerType>()) {
+    if (const auto *Pointer = Type->getAs<PointerType>())
       Type = Pointer->getPointeeType();
-      continue;
-    }
-    if (const ArrayType *Array = Type->getAsArrayTypeUnsafe()) {
+    else if (const ArrayType *Array = Type->getAsArrayTypeUnsafe())
       Type = Array->getElementType();
-      continue;
-    }
-    return nullptr;
+    else
+      return nullptr;
   }
 }
 
 const TagDecl *tagless(QualType Type) {
   const auto *Tag = dyn_cast_or_null<TagDecl>(namedBy(Type));
-  return Tag && isNameless(*Tag) ? Tag : nullptr;
+  return Tag && !Tag->getIdentifier() && !Tag->getTypedefNameForAnonDecl()
+             ? Tag
+             : nullptr;
 }
 
 SourceLocation definitionOf(QualType Type) {
@@ -120,12 +114,7 @@ std::string declare(QualType Type, StringRef Name, const ASTContext &Context) {
 }
 
 bool isNameable(QualType Type) {
-  if (Type->isVariablyModifiedType())
-    return false;
-  const TypeDecl *Named = namedBy(Type);
-  if (const auto *Tag = dyn_cast_or_null<TagDecl>(Named))
-    return !isNameless(*Tag);
-  return true;
+  return !Type->isVariablyModifiedType() && !tagless(Type);
 }
 
 bool isVisibleAtFileScope(QualType Type) {

@@ -68,7 +68,6 @@ public:
   }
 
   KnownValues run(const FunctionDecl *Sample, raw_ostream *Dump) {
-    Known.HasAsyncCode = Memory.IsOpen;
     Known.MayRereadInput = mayRereadInput(Context);
     if (!Known.MayRereadInput)
       Globals.InputSize = inputSizeOf(Context);
@@ -229,11 +228,9 @@ void UnitIntervals::findNonNullTables(const FunctionDecl &F) {
   };
   // Consider only the declarations that no jump can bypass.
   for (const Stmt *S : F.getBody()->children()) {
-    bool Jumps = false;
-    forEachIn(S, [&](const Stmt *Part) {
-      Jumps |= isa<GotoStmt, IndirectGotoStmt, AsmStmt>(Part);
-    });
-    if (Jumps)
+    if (anyIn(S, [](const Stmt *Part) {
+          return isa<GotoStmt, IndirectGotoStmt, AsmStmt>(Part);
+        }))
       return;
     const auto *Declaration = dyn_cast<DeclStmt>(S);
     if (!Declaration)

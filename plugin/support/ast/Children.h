@@ -59,6 +59,16 @@ bool forEachChild(const clang::Stmt *S, Function Do) {
   }
 }
 
+/// Calls Do for each child of S that is not null.
+template <typename Function>
+void forAllChildren(const clang::Stmt *S, Function Do) {
+  forEachChild(S, [&](const clang::Stmt *Child) {
+    if (Child)
+      Do(Child);
+    return true;
+  });
+}
+
 /// Calls Do for S and all its descendants, in preorder. S may be null.
 inline void forEachIn(const clang::Stmt *S,
                       llvm::function_ref<void(const clang::Stmt *)> Do) {
@@ -67,6 +77,17 @@ inline void forEachIn(const clang::Stmt *S,
   Do(S);
   forEachChild(
       S, [&](const clang::Stmt *Child) { return forEachIn(Child, Do), true; });
+}
+
+/// Like forEachIn(), but skips `sizeof` and similar operators with their operands.
+inline void
+forEachOutsideSizeof(const clang::Stmt *S,
+                     llvm::function_ref<void(const clang::Stmt *)> Do) {
+  if (!S || llvm::isa<clang::UnaryExprOrTypeTraitExpr>(S))
+    return;
+  Do(S);
+  forAllChildren(
+      S, [&](const clang::Stmt *Child) { forEachOutsideSizeof(Child, Do); });
 }
 
 /// Returns true if S or a descendant satisfies Test. S may be null.
@@ -109,6 +130,20 @@ inline const clang::Expr *targetOf(const clang::Stmt *S) {
     return U->isIncrementDecrementOp() ? U->getSubExpr() : nullptr;
   const auto *B = llvm::dyn_cast<clang::BinaryOperator>(S);
   return B && B->isAssignmentOp() ? B->getLHS() : nullptr;
+}
+
+/// Like targetOf(), but also returns the operand of `&`.
+inline const clang::Expr *assignedOrAddressedBy(const clang::Stmt *S) {
+  const auto *U = llvm::dyn_cast<clang::UnaryOperator>(S);
+  return U && U->getOpcode() == clang::UO_AddrOf ? U->getSubExpr()
+                                                 : targetOf(S);
+}
+
+/// Returns the opcode of B, with `+` for `+=` and so on.
+inline clang::BinaryOperatorKind plainOpcode(const clang::BinaryOperator &B) {
+  return B.isCompoundAssignmentOp()
+             ? clang::BinaryOperator::getOpForCompoundAssignment(B.getOpcode())
+             : B.getOpcode();
 }
 
 /// Returns the canonical declaration of the variable that E names, or null.

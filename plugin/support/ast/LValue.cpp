@@ -136,16 +136,8 @@ void AddressCollector::visit(const Stmt &S) {
 
 void addressesTakenIn(const Stmt *S, llvm::SetVector<const VarDecl *> &Into,
                       Exposure Counted) {
-  struct Finder : Visitor {
-    explicit Finder(AddressCollector &Addresses) : Addresses(Addresses) {}
-    bool VisitStmt(Stmt *S) override {
-      Addresses.visit(*S);
-      return true;
-    }
-    AddressCollector &Addresses;
-  };
   AddressCollector Addresses(Into, Counted);
-  Finder(Addresses).TraverseStmt(const_cast<Stmt *>(S));
+  forEachVisited(S, [&](const Stmt *Each) { Addresses.visit(*Each); });
 }
 
 } // namespace transver

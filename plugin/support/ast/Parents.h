@@ -41,12 +41,9 @@ private:
           std::make_unique<clang::ParentMap>(const_cast<clang::Stmt *>(S)));
       return;
     default:
-      forEachChild(S, [&](const clang::Stmt *Child) {
-        if (Child) {
-          Of[Child] = S;
-          add(Child);
-        }
-        return true;
+      forAllChildren(S, [&](const clang::Stmt *Child) {
+        Of[Child] = S;
+        add(Child);
       });
     }
   }

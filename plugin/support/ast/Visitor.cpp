@@ -9,8 +9,8 @@
 //===----------------------------------------------------------------------===//
 
 #include "support/ast/Visitor.h"
+#include "support/ModelCode.h"
 #include "clang/AST/RecursiveASTVisitor.h"
-#include "llvm/ADT/ScopeExit.h"
 
 using namespace clang;
 
@@ -113,27 +113,49 @@ private:
   Visitor &Own;
 };
 
-bool Visitor::TraverseDecl(Decl *D) {
-  if (Current)
-    return Current->TraverseDecl(D);
-  Walk W(*this);
-  Current = &W;
-  auto End = llvm::make_scope_exit([this] { Current = nullptr; });
-  return W.TraverseDecl(D);
-}
-
-bool Visitor::TraverseStmt(Stmt *S) {
-  if (Current)
-    return Current->TraverseStmt(S);
-  Walk W(*this);
-  Current = &W;
-  auto End = llvm::make_scope_exit([this] { Current = nullptr; });
-  return W.TraverseStmt(S);
-}
+bool Visitor::TraverseDecl(Decl *D) { return Walk(*this).TraverseDecl(D); }
+bool Visitor::TraverseStmt(Stmt *S) { return Walk(*this).TraverseStmt(S); }
 
 #define TRANSVER_NODE(CLASS)                                                   \
-  bool Visitor::Traverse##CLASS(CLASS *Node) { return Current->inside(Node); }
+  bool Visitor::Traverse##CLASS(CLASS *Node) {                                 \
+    return Walk(*this).inside(Node);                                           \
+  }
 TRANSVER_TRAVERSED_NODES(TRANSVER_NODE)
 #undef TRANSVER_NODE
+
+bool UserCodeVisitor::TraverseFunctionDecl(FunctionDecl *F) {
+  return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
+}
+
+namespace {
+struct EachStmt final : Visitor {
+  explicit EachStmt(llvm::function_ref<void(const Stmt *)> Do) : Do(Do) {}
+  bool VisitStmt(Stmt *S) override { return Do(S), true; }
+  llvm::function_ref<void(const Stmt *)> Do;
+};
+} // namespace
+
+void forEachVisited(const Stmt *S, llvm::function_ref<void(const Stmt *)> Do) {
+  EachStmt(Do).TraverseStmt(const_cast<Stmt *>(S));
+}
+
+void forEachVisited(const Decl *D, llvm::function_ref<void(const Stmt *)> Do) {
+  EachStmt(Do).TraverseDecl(const_cast<Decl *>(D));
+}
+
+bool anyInUserCode(const ASTContext &Unit,
+                   llvm::function_ref<bool(const Stmt *)> Test) {
+  struct Search final : UserCodeVisitor {
+    bool VisitStmt(Stmt *S) override {
+      IsFound = IsFound || Test(S);
+      return !IsFound;
+    }
+    llvm::function_ref<bool(const Stmt *)> Test;
+    bool IsFound = false;
+  } Find;
+  Find.Test = Test;
+  Find.TraverseDecl(Unit.getTranslationUnitDecl());
+  return Find.IsFound;
+}
 
 } // namespace transver

@@ -17,6 +17,7 @@
 #include "clang/AST/DeclCXX.h"
 #include "clang/AST/ExprCXX.h"
 #include "clang/AST/TypeLoc.h"
+#include "llvm/ADT/STLFunctionalExtras.h"
 
 // clang-format off
 /// The AST node classes whose Visit… method takes a pointer.
@@ -65,8 +66,24 @@ public:
 
 private:
   class Walk;
-  Walk *Current = nullptr; ///< the traversal in progress
 };
+
+/// Skips the functions of the library models (support/ModelCode.h).
+class UserCodeVisitor : public Visitor {
+public:
+  bool TraverseFunctionDecl(clang::FunctionDecl *F) override;
+};
+
+/// Calls \p Do for each statement that a Visitor finds. Unlike forEachIn(), this
+/// includes the expressions in written types.
+void forEachVisited(const clang::Stmt *S,
+                    llvm::function_ref<void(const clang::Stmt *)> Do);
+void forEachVisited(const clang::Decl *D,
+                    llvm::function_ref<void(const clang::Stmt *)> Do);
+
+/// Returns true if a statement that a UserCodeVisitor finds satisfies \p Test.
+bool anyInUserCode(const clang::ASTContext &Unit,
+                   llvm::function_ref<bool(const clang::Stmt *)> Test);
 
 } // namespace transver
 

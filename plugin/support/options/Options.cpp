@@ -6,6 +6,7 @@
 #include "automaton/Embedded.h"
 #include "automaton/PropertyFinder.h"
 #include "shared/OptionInfo.h"
+#include "shared/TextFile.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -464,7 +465,6 @@ void printPluginHelp() {
 #define FORWARDED(W, VALUES, FOR, HELP) PLUGIN_OPTION(W, VALUES, "", FOR, HELP)
 #define REPEATED(NAME, FOR)
 #include "shared/Options.def"
-#include "shared/TextFile.h"
   };
   llvm::outs() << "usage: clang -fplugin=libtransver.so "
                   "-fplugin-arg-transver-OPTION... -c FILE.c\n\n";

@@ -71,11 +71,8 @@ public:
     // The current lexer is positioned just after `pragma`. It is either the
     // file's lexer or one over the destringized operand of `_Pragma`.
     auto *Current = static_cast<Lexer *>(PP.getCurrentLexer());
-    if (!Current) {
-      Buffer.UnsupportedAt = Loc;
-      Buffer.Unsupported = "'__pragma'";
-      return;
-    }
+    if (!Current)
+      return Buffer.reject(Loc, "'__pragma'");
     const char *Start = Current->getBufferLocation();
     StringRef Whole = Current->getBuffer();
     // Any file location will do, since these raw tokens are never looked up.
@@ -126,15 +123,10 @@ public:
     PragmaFate Fate = fateOf(Word(0), Word(1));
     if (Fate == PragmaFate::Drop)
       return;
-    if (Word(0) == "scalar_storage_order") {
-      Buffer.UnsupportedAt = Loc;
-      Buffer.Unsupported = "GCC's scalar_storage_order";
-    }
-    if (Word(0) == "clang" && Word(1) == "module") {
-      Buffer.UnsupportedAt = Loc;
-      Buffer.Unsupported = "a module";
-      return;
-    }
+    if (Word(0) == "scalar_storage_order")
+      Buffer.reject(Loc, "GCC's scalar_storage_order");
+    if (Word(0) == "clang" && Word(1) == "module")
+      return Buffer.reject(Loc, "a module");
     if (Fate == PragmaFate::Expand && mentionsMacro(Lexed))
       Text = expand(Lexed, Loc);
     LayoutEvent E;
@@ -147,8 +139,7 @@ public:
 
   void moduleImport(SourceLocation Loc, ModuleIdPath,
                     const clang::Module *) override {
-    Buffer.UnsupportedAt = Loc;
-    Buffer.Unsupported = "a module import";
+    Buffer.reject(Loc, "a module import");
   }
 
 private:
@@ -250,18 +241,15 @@ std::unique_ptr<TokenBuffer> TokenBuffer::attach(Preprocessor &PP) {
     if (Raw->Paused)
       return;
     if (Tok.isNot(tok::identifier)) { // most tokens are identifiers
-      if (const char *Description = compat::describeUnprintableToken(Tok)) {
-        Raw->UnsupportedAt = Tok.getLocation();
-        Raw->Unsupported = Description;
-      }
+      if (const char *Description = compat::describeUnprintableToken(Tok))
+        Raw->reject(Tok.getLocation(), Description);
       if (Tok.isAnnotation() || Tok.isOneOf(tok::eof, tok::eod))
         return;
     } else if (!Raw->Tokens.empty() &&
                Raw->Tokens.back().isOneOf(tok::kw_break, tok::kw_continue)) {
       // Reject C2y's `break name;` and `continue name;`: all analyses would
       // assume that the innermost loop is meant.
-      Raw->UnsupportedAt = Tok.getLocation();
-      Raw->Unsupported = "a jump out of a named loop";
+      Raw->reject(Tok.getLocation(), "a jump out of a named loop");
     }
     Raw->Tokens.push_back(Tok);
     // The watcher is given the very token that the parser receives.
@@ -319,10 +307,8 @@ void TokenBuffer::finish() {
     if (const auto Entry = PP.getIdentifierTable().find(Name);
         Entry != PP.getIdentifierTable().end())
       for (const Token &Tok : Tokens)
-        if (nameOf(Tok) == Entry->second) {
-          UnsupportedAt = Tok.getLocation();
-          Unsupported = "GCC's scalar_storage_order";
-        }
+        if (nameOf(Tok) == Entry->second)
+          reject(Tok.getLocation(), "GCC's scalar_storage_order");
 }
 
 void TokenBuffer::buildIndex() const {

@@ -97,6 +97,10 @@ public:
 private:
   explicit TokenBuffer(clang::Preprocessor &PP) : PP(PP) {}
   class Callbacks;
+  void reject(clang::SourceLocation At, const char *Construct) {
+    UnsupportedAt = At;
+    Unsupported = Construct;
+  }
 
   clang::Preprocessor &PP;
   std::vector<clang::Token> Tokens;
