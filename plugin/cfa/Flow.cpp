@@ -20,6 +20,7 @@
 
 #include "cfa/Flow.h"
 #include "support/Compat.h"
+#include "support/ast/Children.h"
 #include "clang/Analysis/CFG.h"
 
 using namespace clang;
@@ -32,18 +33,6 @@ static bool hasStatementExpression(const CFG &Graph) {
       return isa<StmtExpr>(E.castAs<CFGStmt>().getStmt());
     });
   });
-}
-
-static bool breaks(Stmt *S) {
-  llvm::SmallVector<Stmt *, 8> Todo = {S};
-  while (!Todo.empty()) {
-    Stmt *Next = Todo.pop_back_val();
-    if (isa_and_nonnull<BreakStmt>(Next))
-      return true;
-    if (Next)
-      Todo.append(Next->child_begin(), Next->child_end());
-  }
-  return false;
 }
 
 namespace {
@@ -68,7 +57,7 @@ public:
       }
       for (Stmt *&Child : S->children()) {
         Todo.push_back(&Child);
-        if (!Child || Child != Head || !breaks(Child))
+        if (Child != Head || !containsNode<BreakStmt>(Child))
           continue;
         Stmt *Both = compat::makeCompound(Context, {Child, S});
         replace(*Place, Both);

@@ -25,6 +25,7 @@
 #include "cfa/Builder.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/STLExtras.h"
+#include <numeric>
 
 using namespace clang;
 using namespace transver;
@@ -32,6 +33,28 @@ using namespace transver;
 namespace {
 
 constexpr unsigned MaxDepth = 100;
+
+/// Returns the locations reachable from From, forward or backward, along edges
+/// that satisfy Passes.
+template <typename Test>
+llvm::BitVector closure(const CFA &C, LocationId From, bool Forward,
+                        Test Passes) {
+  llvm::BitVector Seen(C.Locations.size());
+  std::vector<LocationId> Work{From};
+  Seen.set(From);
+  while (!Work.empty()) {
+    const Location &L = C.Locations[Work.back()];
+    Work.pop_back();
+    for (EdgeId E : Forward ? L.Out : L.In) {
+      LocationId Next = Forward ? C.Edges[E].To : C.Edges[E].From;
+      if (Seen.test(Next) || !Passes(E, Next))
+        continue;
+      Seen.set(Next);
+      Work.push_back(Next);
+    }
+  }
+  return Seen;
+}
 
 class LoopFinder {
 public:
@@ -45,7 +68,6 @@ private:
   using Region = std::vector<LocationId>;
 
   bool isLive(EdgeId Id);
-  void findReachable();
   std::vector<Region> components(const Region &R);
   bool hasCycle(LocationId L); ///< Returns true if L has an edge to itself.
   Region chooseHeads(const Region &Component);
@@ -61,7 +83,7 @@ private:
   enum : char { Unknown, Live, Dead };
   /// Whether each edge can be taken; computed on demand.
   std::vector<char> Liveness;
-  std::vector<bool> Reachable;
+  llvm::BitVector Reachable;
   /// The tag of the subgraph that each location currently belongs to, or 0.
   std::vector<unsigned> TagOf;
   unsigned LastTag = 0;
@@ -81,22 +103,6 @@ bool LoopFinder::isLive(EdgeId Id) {
   if (Liveness[Id] == Unknown)
     Liveness[Id] = isNeverTaken(G.Edges[Id], Context) ? Dead : Live;
   return Liveness[Id] == Live;
-}
-
-void LoopFinder::findReachable() {
-  Region Work{G.Entry};
-  Reachable[G.Entry] = true;
-  while (!Work.empty()) {
-    LocationId L = Work.back();
-    Work.pop_back();
-    for (EdgeId E : G.Locations[L].Out) {
-      LocationId To = G.Edges[E].To;
-      if (Reachable[To] || !isLive(E))
-        continue;
-      Reachable[To] = true;
-      Work.push_back(To);
-    }
-  }
 }
 
 /// Returns the cyclic strongly connected components of R, whose locations all
@@ -307,27 +313,20 @@ void LoopFinder::run() {
     return;
   size_t N = G.Locations.size();
   Liveness.resize(G.Edges.size());
-  Reachable.resize(N);
   Number.resize(N);
   Low.resize(N);
   OnStack.resize(N);
   SeenAt.resize(Forest.Loops.size());
-  findReachable();
+  Reachable = closure(G, G.Entry, /*Forward=*/true,
+                      [&](EdgeId E, LocationId) { return isLive(E); });
 
   Region All(N);
-  for (LocationId L = 0; L < N; ++L)
-    All[L] = L;
+  std::iota(All.begin(), All.end(), 0);
   TagOf.assign(N, ++LastTag);
-  struct Part {
-    Region R;
-    unsigned Depth;
-  };
-  std::vector<Part> Work;
+  llvm::SmallVector<std::pair<Region, unsigned>, 8> Work;
   Work.push_back({std::move(All), 0});
   while (!Work.empty()) {
-    Region R = std::move(Work.back().R);
-    unsigned Depth = Work.back().Depth;
-    Work.pop_back();
+    const auto [R, Depth] = Work.pop_back_val();
     std::vector<Region> Components = components(R);
     for (LocationId L : R)
       TagOf[L] = 0;
@@ -361,41 +360,20 @@ void transver::findLoopHeads(CFADraft &Draft, ASTContext &Context) {
   LoopFinder(Draft, Context).run();
 }
 
-/// Returns the locations reachable from From, forward or backward, along edges
-/// that satisfy Passes.
-template <typename Test>
-static llvm::BitVector closure(const CFA &C, LocationId From, bool Forward,
-                               Test Passes) {
-  llvm::BitVector Seen(C.Locations.size());
-  std::vector<LocationId> Work{From};
-  Seen.set(From);
-  while (!Work.empty()) {
-    const Location &L = C.Locations[Work.back()];
-    Work.pop_back();
-    for (EdgeId E : Forward ? L.Out : L.In) {
-      LocationId Next = Forward ? C.Edges[E].To : C.Edges[E].From;
-      if (Seen.test(Next) || !Passes(C.Edges[E], Next))
-        continue;
-      Seen.set(Next);
-      Work.push_back(Next);
-    }
-  }
-  return Seen;
-}
-
 llvm::BitVector transver::reachableLocations(const CFA &C,
                                              ASTContext *Constants) {
-  return closure(C, C.Entry, /*Forward=*/true, [&](const Edge &E, LocationId) {
-    return !Constants || !isNeverTaken(E, *Constants);
+  return closure(C, C.Entry, /*Forward=*/true, [&](EdgeId E, LocationId) {
+    return !Constants || !isNeverTaken(C.Edges[E], *Constants);
   });
 }
 
 llvm::BitVector transver::loopRegion(const CFA &C, LocationId Head,
                                      ASTContext &Context) {
   unsigned Depth = C.Locations[Head].LoopDepth;
-  const auto Passes = [&](const Edge &E, LocationId Next) {
+  const auto Passes = [&](EdgeId E, LocationId Next) {
     const Location &L = C.Locations[Next];
-    return !(L.IsLoopHead && L.LoopDepth < Depth) && !isNeverTaken(E, Context);
+    return !(L.IsLoopHead && L.LoopDepth < Depth) &&
+           !isNeverTaken(C.Edges[E], Context);
   };
   llvm::BitVector Region = closure(C, Head, /*Forward=*/true, Passes);
   Region &= closure(C, Head, /*Forward=*/false, Passes);

@@ -11,6 +11,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "cfa/Builder.h"
+#include "support/ast/Children.h"
 #include "clang/AST/StmtOpenMP.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -128,20 +129,16 @@ void StatementEdges::statement(const Stmt *S) {
   while (S) {
     if (!isa<LabelStmt>(S))
       Draft.notePlace(S, ControlPoint::Kind::Before, Draft.Cur);
-    const Stmt *Inner;
-    if (const auto *L = dyn_cast<LabelStmt>(S))
-      Inner = L->getSubStmt();
-    else if (const auto *C = dyn_cast<SwitchCase>(S))
-      Inner = C->getSubStmt();
-    else if (const auto *A = dyn_cast<AttributedStmt>(S))
-      Inner = A->getSubStmt();
-    else
-      break;
-    if (!isa<AttributedStmt>(S)) {
-      LocationId Here = Draft.labelLocation(S);
-      Draft.link(Here);
-      Draft.moveTo(Here);
+    if (const auto *A = dyn_cast<AttributedStmt>(S)) {
+      Blocks.end(S);
+      S = A->getSubStmt();
+      continue;
     }
+    if (!isa<LabelStmt, SwitchCase>(S))
+      break;
+    const LocationId Here = Draft.labelLocation(S);
+    Draft.link(Here);
+    Draft.moveTo(Here);
     if (const auto *L = dyn_cast<LabelStmt>(S)) {
       Draft.G->Locations[Draft.Cur].Where = L->getIdentLoc();
       Draft.notePlace(S, ControlPoint::Kind::Before, Draft.Cur);
@@ -153,7 +150,7 @@ void StatementEdges::statement(const Stmt *S) {
       }
     }
     Blocks.end(S);
-    S = Inner;
+    S = labeledStmt(S);
   }
   if (!S)
     return;
