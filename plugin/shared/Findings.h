@@ -33,6 +33,7 @@
 #ifndef TRANSVER_SHARED_FINDINGS_H
 #define TRANSVER_SHARED_FINDINGS_H
 
+#include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringRef.h"
 #include "llvm/Support/Error.h"
 #include <string>
@@ -63,10 +64,7 @@ struct Findings {
 /// Returns the number of goals that were proved unreachable or reached by a
 /// test.
 inline size_t countDone(const Findings &F) {
-  size_t Count = 0;
-  for (const Finding &G : F.Goals)
-    Count += G.IsDone;
-  return Count;
+  return llvm::count_if(F.Goals, [](const Finding &G) { return G.IsDone; });
 }
 
 /// Returns a one-line summary for the user.

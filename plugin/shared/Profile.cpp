@@ -11,8 +11,7 @@
 namespace transver {
 namespace {
 
-constexpr Primitives AsTheyAre = {"",      nullptr, nullptr, nullptr,
-                                  nullptr, nullptr, nullptr};
+constexpr Primitives AsTheyAre = {};
 
 // CBMC's own checks are disabled, because they test other properties (version
 // 6.6 crashes without the `push`). __CPROVER_input puts each value in the
@@ -71,13 +70,8 @@ constexpr Primitives ForESBMC = {
     /*DeclaresInputs=*/true};
 
 // SV-COMP no longer has __VERIFIER_assume; its programs call abort() instead.
-constexpr Primitives ForSvCompOfToday = {"extern void abort(void);",
-                                         nullptr,
-                                         "abort();",
-                                         nullptr,
-                                         nullptr,
-                                         nullptr,
-                                         nullptr};
+constexpr Primitives ForSvCompOfToday = {"extern void abort(void);", nullptr,
+                                         "abort();"};
 
 // klee_assume() reports an unsatisfiable assumption as a user error.
 constexpr Primitives ForKLEE = {

@@ -87,20 +87,20 @@ constexpr unsigned NoArgument = 0xfa49;
 ///   $C  the condition of an assumption
 struct Primitives {
   /// Declarations for the top of the output; may be empty.
-  const char *Declarations;
+  const char *Declarations = "";
   /// The body of reach_error(), or null to leave it undefined.
-  const char *Error;
+  const char *Error = nullptr;
   /// A statement that ends the path. If set, an assumption in statement
   /// position becomes `if (!(c)) STOP`, and so does the body of
   /// __VERIFIER_assume.
-  const char *Stop;
+  const char *Stop = nullptr;
   /// The body of `void __VERIFIER_assume(int c)`, if there is no Stop.
-  const char *Assume;
+  const char *Assume = nullptr;
   /// The definitions of a nondeterministic function and of its Boolean variant,
   /// or null to leave them undefined.
-  const char *Nondet, *NondetBool;
+  const char *Nondet = nullptr, *NondetBool = nullptr;
   /// The definition of `void __VERIFIER_nondet_memory(void *block, T size)`.
-  const char *NondetMemory;
+  const char *NondetMemory = nullptr;
   /// The verifier's built-in that tests whether a range of bytes lies in one
   /// live object, or null if it has none. Woven code calls it through
   /// ValidMemory.

@@ -4,6 +4,7 @@
 #include "shared/sketch/Formula.h"
 #include "llvm/Support/ErrorHandling.h"
 #include <algorithm>
+#include <iterator>
 
 namespace transver {
 
@@ -71,33 +72,11 @@ void Formula::forEachTerm(llvm::function_ref<void(const Formula &)> Do) const {
   }
 }
 
-/// Returns the spelling and precedence of an infix operator.
-static std::pair<const char *, unsigned> infix(Op K) {
-  switch (K) {
-  case Op::Times:
-    return {" * ", 7};
-  case Op::Plus:
-    return {" + ", 6};
-  case Op::Minus:
-    return {" - ", 6};
-  case Op::Less:
-    return {" < ", 5};
-  case Op::AtMost:
-    return {" <= ", 5};
-  case Op::AtLeast:
-    return {" >= ", 5};
-  case Op::Equal:
-    return {" == ", 4};
-  case Op::Unequal:
-    return {" != ", 4};
-  case Op::Mask:
-    return {" & ", 3};
-  case Op::And:
-    return {" && ", 2};
-  default:
-    return {" || ", 1};
-  }
-}
+/// The spelling and precedence of each infix operator, from Op::Times to Op::Or.
+constexpr std::pair<const char *, unsigned> InfixOperators[] = {
+    {" * ", 7},  {" + ", 6},  {" - ", 6}, {" < ", 5},  {" <= ", 5}, {" >= ", 5},
+    {" == ", 4}, {" != ", 4}, {" & ", 3}, {" && ", 2}, {" || ", 1}};
+static_assert(std::size(InfixOperators) == int(Op::Or) - int(Op::Times) + 1);
 
 Code Formula::print(Spelling Leaf, bool IsCode, unsigned Around) const {
   constexpr unsigned Unary = 8;
@@ -133,7 +112,7 @@ Code Formula::print(Spelling Leaf, bool IsCode, unsigned Around) const {
   default:
     if (K == Op::Minus && left().is(0))
       return Within(Unary - 1, c::quote("-$0", R(Unary)));
-    const auto [Sign, Binds] = infix(K);
+    const auto [Sign, Binds] = InfixOperators[int(K) - int(Op::Times)];
     return Within(Binds, c::list({L(K == Op::Mask ? Unary : Binds),
                                   R(Binds + (K != Op::And && K != Op::Or))},
                                  Sign));
