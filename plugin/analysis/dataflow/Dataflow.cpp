@@ -11,22 +11,12 @@ namespace transver::dataflow {
 
 void Worklist::push(LocationId L) {
   assert(L < Pending.size() && "no such location");
-  if (Order == IterationOrder::DepthFirst)
-    return Stack.push_back(L);
   Pending.set(L);
-  if (Order == IterationOrder::LowestFirst)
-    Cursor = std::min(Cursor, L);
+  Cursor = std::min(Cursor, L);
 }
 
 std::optional<LocationId> Worklist::pop() {
-  if (!Stack.empty()) {
-    const LocationId L = Stack.back();
-    Stack.pop_back();
-    return L;
-  }
-  int L = Pending.find_first_in(Cursor, Pending.size());
-  if (L < 0)
-    L = Pending.find_first();
+  const int L = Pending.find_first_in(Cursor, Pending.size());
   if (L < 0)
     return std::nullopt;
   Pending.reset(L);

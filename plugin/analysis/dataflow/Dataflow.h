@@ -60,19 +60,6 @@ namespace transver::dataflow {
 /// indexed by LocationId. It is std::nullopt for an unreachable location.
 template <typename State> using Solution = std::vector<std::optional<State>>;
 
-/// The order in which pending locations are processed. It affects the result
-/// only if the analysis widens or its transfer function is not monotone.
-/// Locations are numbered in source order.
-enum class IterationOrder {
-  /// The lowest pending location first. A loop stabilizes before the code after
-  /// it is analyzed, which suits analyses that widen.
-  LowestFirst,
-  /// Repeated passes over the pending locations in ascending order.
-  RoundRobin,
-  /// The most recently changed location first.
-  DepthFirst
-};
-
 /// The location at which widen() merges two states.
 struct MergePoint {
   LocationId Id;
@@ -84,18 +71,17 @@ struct MergePoint {
 /// The locations whose state has changed since they were last processed.
 class Worklist {
 public:
-  Worklist(size_t NumLocations, IterationOrder Order)
-      : Order(Order), Pending(NumLocations) {}
+  explicit Worklist(size_t NumLocations) : Pending(NumLocations) {}
 
   void push(LocationId L);
-  /// Removes and returns the next location, if there is one.
+  /// Removes and returns the lowest location, if there is one. Locations are
+  /// numbered in source order, so a loop stabilizes before the code after it is
+  /// analyzed, which suits analyses that widen.
   std::optional<LocationId> pop();
 
 private:
-  const IterationOrder Order;
-  llvm::BitVector Pending;       ///< Unused for DepthFirst.
-  LocationId Cursor = 0;         ///< Where the search in Pending starts.
-  std::vector<LocationId> Stack; ///< Only for DepthFirst.
+  llvm::BitVector Pending;
+  LocationId Cursor = 0; ///< No lower location is pending.
 };
 
 namespace detail {
@@ -111,13 +97,12 @@ void printSolution(llvm::raw_ostream &OS, const CFA &C,
 /// Computes a fixpoint of \p A over \p C, starting from the state \p Entry at
 /// the entry location.
 template <typename Analysis>
-Solution<typename Analysis::State>
-solve(const CFA &C, Analysis &A, typename Analysis::State Entry,
-      IterationOrder Order = IterationOrder::LowestFirst) {
+Solution<typename Analysis::State> solve(const CFA &C, Analysis &A,
+                                         typename Analysis::State Entry) {
   using State = typename Analysis::State;
   Solution<State> States(C.Locations.size());
   std::vector<unsigned> Visits(C.Locations.size());
-  Worklist Work(C.Locations.size(), Order);
+  Worklist Work(C.Locations.size());
   States[C.Entry] = std::move(Entry);
   Work.push(C.Entry);
   while (const std::optional<LocationId> L = Work.pop())

@@ -91,17 +91,13 @@ TEST(Dataflow, LeavesLocationsAfterInfeasibleEdgesUnreachable) {
   EXPECT_EQ(*States[4], (std::set<LocationId>{0, 1}));
 }
 
-TEST(Dataflow, AllOrdersFindTheLeastFixpoint) {
+TEST(Dataflow, FindsTheLeastFixpoint) {
   // The cycle of 1 and 2 has two entries, and 3 has an edge to itself.
   const CFA C = makeCFA(4, {{0, 1}, {0, 2}, {1, 2}, {2, 1}, {2, 3}, {3, 3}});
   const Solution<VisitedLocations::State> Expected = {
       std::set<LocationId>{}, {{0, 1, 2}}, {{0, 1, 2}}, {{0, 1, 2, 3}}};
-  for (IterationOrder Order :
-       {IterationOrder::LowestFirst, IterationOrder::RoundRobin,
-        IterationOrder::DepthFirst}) {
-    VisitedLocations A;
-    EXPECT_EQ(solve(C, A, {}, Order), Expected);
-  }
+  VisitedLocations A;
+  EXPECT_EQ(solve(C, A, {}), Expected);
 }
 
 TEST(Dataflow, WideningCutsAnAscendingChainShort) {
@@ -120,9 +116,8 @@ TEST(Dataflow, NarrowingRecoversTheLoopBound) {
   EXPECT_EQ(States, (Solution<int>{0, 1000, 999, 1000}));
 }
 
-/// Pushes 2 and 4, pops one location, pushes 1 and 3, and pops the rest.
-Locations popOrder(IterationOrder Order) {
-  Worklist Work(5, Order);
+TEST(Dataflow, WorklistYieldsTheLowestLocationFirst) {
+  Worklist Work(5);
   Work.push(2);
   Work.push(4);
   Locations Result = {*Work.pop()};
@@ -130,13 +125,7 @@ Locations popOrder(IterationOrder Order) {
   Work.push(3);
   while (const std::optional<LocationId> L = Work.pop())
     Result.push_back(*L);
-  return Result;
-}
-
-TEST(Dataflow, WorklistFollowsTheIterationOrder) {
-  EXPECT_EQ(popOrder(IterationOrder::LowestFirst), (Locations{2, 1, 3, 4}));
-  EXPECT_EQ(popOrder(IterationOrder::RoundRobin), (Locations{2, 3, 4, 1}));
-  EXPECT_EQ(popOrder(IterationOrder::DepthFirst), (Locations{4, 3, 1, 2}));
+  EXPECT_EQ(Result, (Locations{2, 1, 3, 4}));
 }
 
 } // namespace
