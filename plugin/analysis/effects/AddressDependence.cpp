@@ -5,6 +5,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/ASTContext.h"
@@ -62,7 +63,7 @@ bool isWithinOneObject(const BinaryOperator &E) {
          addressRoot(Left) && addressRoot(Left) == addressRoot(Right);
 }
 
-class AddressTaint : public Visitor {
+class AddressTaint : public UserCodeVisitor {
 public:
   explicit AddressTaint(ASTContext &Context) : Context(Context) {}
 
@@ -94,7 +95,7 @@ public:
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     if (F->doesThisDeclarationHaveABody())
       Current = F;
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
+    return UserCodeVisitor::TraverseFunctionDecl(F);
   }
   bool VisitVarDecl(VarDecl *V) override {
     return flow(V->getCanonicalDecl(), V->getInit());
@@ -144,15 +145,15 @@ public:
     Callee = Call->getCallee()->IgnoreParenImpCasts();
     if (!Masked && serializesPointer(*Call))
       Masked = Call;
-    if (!Call->getDirectCallee())
+    const FunctionDecl *F = Call->getDirectCallee();
+    if (!F)
       for (const Expr *Argument : Call->arguments())
         flow(nullptr, Argument);
-    if (const FunctionDecl *F = Call->getDirectCallee();
-        F && Call->getNumArgs() &&
+    if (F && Call->getNumArgs() &&
         (externalOf(*F) == External::Frees ||
          externalOf(*F) == External::Resizes))
       Freed.insert(addressHolder(Call->getArg(0)->IgnoreParenCasts()));
-    if (const FunctionDecl *F = Call->getDirectCallee(); F && F->hasBody(F))
+    if (F && F->hasBody(F))
       for (const auto &[P, Argument] :
            llvm::zip(F->parameters(), Call->arguments()))
         flow(P, Argument);
@@ -178,10 +179,7 @@ public:
     return true;
   }
   bool VisitBinaryOperator(BinaryOperator *E) override {
-    const BinaryOperatorKind Op =
-        E->isCompoundAssignmentOp()
-            ? BinaryOperator::getOpForCompoundAssignment(E->getOpcode())
-            : E->getOpcode();
+    const BinaryOperatorKind Op = plainOpcode(*E);
     const Expr *Left = E->getLHS(), *Right = E->getRHS();
     if (isWithinOneObject(*E))
       return true;

@@ -8,9 +8,6 @@
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Parents.h"
-#include "support/ast/Visitor.h"
-#include "clang/AST/Attr.h"
-#include "clang/AST/ParentMap.h"
 
 using namespace clang;
 
@@ -47,17 +44,8 @@ bool isMemory(const VarDecl *V) {
 /// Returns the last expression of a statement expression, or null if it has no
 /// value.
 const Expr *valueOf(const StmtExpr *E) {
-  const CompoundStmt *Body = E->getSubStmt();
-  const Stmt *Last = Body && !Body->body_empty() ? Body->body_back() : nullptr;
-  while (Last) {
-    if (const auto *Label = dyn_cast<LabelStmt>(Last))
-      Last = Label->getSubStmt();
-    else if (const auto *Attributed = dyn_cast<AttributedStmt>(Last))
-      Last = Attributed->getSubStmt();
-    else
-      break;
-  }
-  return dyn_cast_or_null<Expr>(Last);
+  const auto *Last = dyn_cast_or_null<ValueStmt>(E->getSubStmt()->body_back());
+  return Last ? Last->getExprStmt() : nullptr;
 }
 
 /// Returns true if \p E is evaluated by a CFA edge of its own. The reads of its
@@ -67,9 +55,8 @@ bool hasEdge(const Expr *E) {
     return B->getOpcode() != BO_Comma;
   if (const auto *M = dyn_cast<MemberExpr>(E))
     return M->isArrow();
-  return isa<UnaryOperator>(E) || isa<CallExpr>(E) ||
-         isa<ArraySubscriptExpr>(E) || isa<AbstractConditionalOperator>(E) ||
-         isa<VAArgExpr>(E) || isa<AtomicExpr>(E);
+  return isa<UnaryOperator, CallExpr, ArraySubscriptExpr,
+             AbstractConditionalOperator, VAArgExpr, AtomicExpr>(E);
 }
 
 void forEachOperandVariable(const Expr *E,
@@ -143,33 +130,28 @@ void forEachOperandVariable(const Expr *E,
 } // namespace
 
 bool mayBeUndefined(const Expr *E, const ASTContext &Context) {
-  if (const auto *B = dyn_cast<BinaryOperator>(E))
-    if ((B->isAdditiveOp() || B->isCompoundAssignmentOp()) &&
-        B->getType()->isPointerType())
-      return true;
-  if (const auto *U = dyn_cast<UnaryOperator>(E))
-    if (U->isIncrementDecrementOp() && U->getType()->isPointerType())
-      return true;
-  if (const auto *B = dyn_cast<BinaryOperator>(E))
-    if (const auto *Literal =
-            dyn_cast<IntegerLiteral>(B->getRHS()->IgnoreParenImpCasts())) {
-      const BinaryOperatorKind Op =
-          B->isCompoundAssignmentOp()
-              ? BinaryOperator::getOpForCompoundAssignment(B->getOpcode())
-              : B->getOpcode();
-      const QualType Left = B->getLHS()->getType();
-      if (Op == BO_Div || Op == BO_Rem)
-        return Literal->getValue().isZero();
-      if (Left->isIntegerType() &&
-          (Op == BO_Shr || (Op == BO_Shl && Left->isUnsignedIntegerType())))
-        return Literal->getValue().uge(Context.getIntWidth(Left));
-    }
+  const auto *B = dyn_cast<BinaryOperator>(E);
+  const auto *U = dyn_cast<UnaryOperator>(E);
+  if (E->getType()->isPointerType() &&
+      (B ? B->isAdditiveOp() || B->isCompoundAssignmentOp()
+         : U && U->isIncrementDecrementOp()))
+    return true;
+  if (const auto *Literal =
+          B ? dyn_cast<IntegerLiteral>(B->getRHS()->IgnoreParenImpCasts())
+            : nullptr) {
+    const BinaryOperatorKind Op = plainOpcode(*B);
+    const QualType Left = B->getLHS()->getType();
+    if (Op == BO_Div || Op == BO_Rem)
+      return Literal->getValue().isZero();
+    if (Left->isIntegerType() &&
+        (Op == BO_Shr || (Op == BO_Shl && Left->isUnsignedIntegerType())))
+      return Literal->getValue().uge(Context.getIntWidth(Left));
+  }
   Arith A;
   if (!getArith(E, Context, A))
-    return isa<BinaryOperator>(E) && cast<BinaryOperator>(E)->isShiftOp();
-  if (A.Kind == ArithKind::Div || A.Kind == ArithKind::Rem)
-    return true;
-  if (A.Kind == ArithKind::Shl)
+    return B && B->isShiftOp();
+  if (A.Kind == ArithKind::Div || A.Kind == ArithKind::Rem ||
+      A.Kind == ArithKind::Shl)
     return true;
   return A.Type->isSignedIntegerType() &&
          Context.getLangOpts().getSignedOverflowBehavior() ==
@@ -184,7 +166,8 @@ public:
         Above(C.Function->getBody(), 2 * C.Edges.size()) {}
 
   FunctionFacts run() {
-    namedAddressesTakenIn(C.Function->getBody(), Result.AddressTaken);
+    addressesTakenIn(C.Function->getBody(), Result.AddressTaken);
+    Result.AddressTaken.remove_if(isMemory);
     Result.Edges.reserve(C.Edges.size());
     for (const Edge &E : C.Edges) {
       Result.Edges.emplace_back();
@@ -197,6 +180,9 @@ public:
   }
 
 private:
+  static constexpr Sink Always = {Sink::Kind::Always, nullptr},
+                        Never = {Sink::Kind::Never, nullptr};
+
   void addRead(ReadFact R) { Result.Reads.push_back(R); }
   void addWrite(WriteFact W) {
     Result.Assignments.emplace_back();
@@ -215,111 +201,66 @@ private:
   }
   const Stmt *parentOf(const Stmt *S) const { return Above.of(S); }
 
+  /// Returns true if the value of \p Child is needed only if that of its parent
+  /// \p P is.
+  bool passesValueOn(const Stmt *P, const Stmt *Child) const {
+    if (const auto *Cast = dyn_cast<CastExpr>(P))
+      return Cast->getCastKind() != CK_FloatingToIntegral &&
+             Cast->getCastKind() != CK_ToVoid;
+    if (const auto *Member = dyn_cast<MemberExpr>(P))
+      return !Member->isArrow();
+    // In `a[i].f[j]`, the base is needed only if the result is. An index is
+    // always needed.
+    if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(P))
+      return Subscript->getBase() == Child && baseVariable(Subscript);
+    if (const auto *B = dyn_cast<BinaryOperator>(P))
+      return B->isCommaOp() ? B->getLHS() != Child
+                            : !B->isLogicalOp() && !B->isAssignmentOp() &&
+                                  !canBeUndefined(B);
+    if (const auto *U = dyn_cast<UnaryOperator>(P))
+      return U->getOpcode() != UO_Deref && !assignedOrAddressedBy(U) &&
+             !canBeUndefined(U);
+    if (const auto *Choice = dyn_cast<ConditionalOperator>(P))
+      return Choice->getCond() != Child;
+    // A labeled expression may be the value of a statement expression.
+    if (isa<LabelStmt, SwitchCase>(P))
+      return labeledStmt(P) == Child;
+    return isa<AttributedStmt, ParenExpr, ConstantExpr, GenericSelectionExpr,
+               InitListExpr>(P);
+  }
+
+  /// Returns where the operands of the assignment, `++` or `--` \p E end up.
+  Sink operandSink(const Expr *E) const {
+    const bool IsNeeded = !baseVariable(targetOf(E)) || canBeUndefined(E);
+    return IsNeeded ? Always : Sink{Sink::Kind::IfLive, E};
+  }
+
   /// Returns where the value of \p E ends up: in a variable, in an operation
   /// that always needs it, or nowhere.
   Sink valueSink(const Expr *E) const {
-    constexpr Sink Always = {Sink::Kind::Always, nullptr};
-    constexpr Sink Never = {Sink::Kind::Never, nullptr};
-    const Stmt *Child = E;
-    for (;;) {
-      const Stmt *P = parentOf(Child);
-      if (!P)
-        return Always;
-      if (const auto *Decls = dyn_cast<DeclStmt>(P)) {
-        for (const Decl *D : Decls->decls())
-          if (const auto *V = dyn_cast<VarDecl>(D))
-            if (V->getInit() == Child && V->hasLocalStorage())
-              return {Sink::Kind::IfLive, V};
-        return Always;
-      }
-      const auto *X = dyn_cast<Expr>(P);
-      if (!X) {
-        if (const auto *For = dyn_cast<ForStmt>(P))
-          return For->getCond() == Child ? Always : Never;
-        if (const auto *If = dyn_cast<IfStmt>(P))
-          return If->getCond() == Child ? Always : Never;
-        if (const auto *While = dyn_cast<WhileStmt>(P))
-          return While->getCond() == Child ? Always : Never;
-        if (const auto *Do = dyn_cast<DoStmt>(P))
-          return Do->getCond() == Child ? Always : Never;
-        if (isa<CompoundStmt>(P)) {
-          const Stmt *Above = parentOf(P);
-          const auto *Block = dyn_cast_or_null<StmtExpr>(Above);
-          if (Block && cast<CompoundStmt>(P)->body_back() == Child)
-            return Always;
-          return Never;
-        }
-        const auto *Case = dyn_cast<CaseStmt>(P);
-        if (isa<LabelStmt>(P) || isa<AttributedStmt>(P) ||
-            isa<DefaultStmt>(P) || (Case && Case->getSubStmt() == Child)) {
-          // The labeled expression may be the value of a statement expression.
-          Child = P;
-          continue;
-        }
-        return Always;
-      }
-      if (const auto *Cast = dyn_cast<CastExpr>(X)) {
-        if (Cast->getCastKind() == CK_FloatingToIntegral)
-          return Always;
-        if (Cast->getCastKind() == CK_ToVoid)
-          return Never;
-        Child = P;
-        continue;
-      }
-      if (isa<ParenExpr>(X) || isa<ConstantExpr>(X) ||
-          isa<GenericSelectionExpr>(X) || isa<InitListExpr>(X)) {
-        Child = P;
-        continue;
-      }
-      if (const auto *Member = dyn_cast<MemberExpr>(X)) {
-        if (Member->isArrow())
-          return Always;
-        Child = P;
-        continue;
-      }
-      if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(X)) {
-        // In `a[i].f[j]`, the base is needed only if the result is. An index is
-        // always needed.
-        if (Subscript->getBase() != Child || !baseVariable(Subscript))
-          return Always;
-        Child = P;
-        continue;
-      }
-      if (const auto *B = dyn_cast<BinaryOperator>(X)) {
-        if (B->getOpcode() == BO_Comma) {
-          if (B->getLHS() == Child)
-            return Never;
-          Child = P;
-          continue;
-        }
-        if (B->isLogicalOp())
-          return Always;
-        if (B->isAssignmentOp()) {
-          if (B->getRHS() != Child || !baseVariable(B->getLHS()) ||
-              (B->isCompoundAssignmentOp() && canBeUndefined(B)))
-            return Always;
-          return {Sink::Kind::IfLive, B};
-        }
-        if (canBeUndefined(B))
-          return Always;
-        Child = P;
-        continue;
-      }
-      if (const auto *U = dyn_cast<UnaryOperator>(X)) {
-        if (U->getOpcode() == UO_Deref || U->getOpcode() == UO_AddrOf ||
-            U->isIncrementDecrementOp() || canBeUndefined(U))
-          return Always;
-        Child = P;
-        continue;
-      }
-      if (const auto *Cond = dyn_cast<ConditionalOperator>(X)) {
-        if (Cond->getCond() == Child)
-          return Always;
-        Child = P;
-        continue;
-      }
+    const Stmt *Child = E, *P = parentOf(E);
+    for (; P && passesValueOn(P, Child); P = parentOf(P))
+      Child = P;
+    if (!P)
       return Always;
-    }
+    if (const auto *Decls = dyn_cast<DeclStmt>(P))
+      for (const Decl *D : Decls->decls())
+        if (const auto *V = dyn_cast<VarDecl>(D))
+          if (V->getInit() == Child && V->hasLocalStorage())
+            return {Sink::Kind::IfLive, V};
+    if (isa<ForStmt, IfStmt, WhileStmt, DoStmt>(P))
+      return controllingExpression(P) == Child ? Always : Never;
+    if (const auto *Block = dyn_cast<CompoundStmt>(P))
+      return isa_and_nonnull<StmtExpr>(parentOf(P)) &&
+                     Block->body_back() == Child
+                 ? Always
+                 : Never;
+    const auto *Cast = dyn_cast<CastExpr>(P);
+    const auto *B = dyn_cast<BinaryOperator>(P);
+    if ((Cast && Cast->getCastKind() == CK_ToVoid) || (B && B->isCommaOp()))
+      return Never;
+    return B && B->isAssignmentOp() && B->getRHS() == Child ? operandSink(B)
+                                                            : Always;
   }
 
   /// True if E is the address of a compound literal or of a part of one.
@@ -345,7 +286,7 @@ private:
   }
 
   void readMemory(QualType T) {
-    addRead({nullptr, {Sink::Kind::Always, nullptr}});
+    addRead({nullptr, Always});
     Result.Edges.back().ReadsVolatile |= containsVolatile(T, Context);
   }
 
@@ -376,38 +317,21 @@ private:
   /// Returns true if \p Node, or the member or element of it that the parent
   /// expressions select, is not read: it is the target of `=` or `&`.
   bool isOnlyAssigned(const Expr *Node) const {
-    const Stmt *Child = Node;
-    for (;;) {
-      const Stmt *P = parentOf(Child);
-      if (!P)
-        return false;
-      if (const auto *Member = dyn_cast<MemberExpr>(P);
-          Member && !Member->isArrow()) {
-        Child = P;
-        continue;
-      }
-      if (isa<ParenExpr>(P)) {
-        Child = P;
-        continue;
-      }
-      if (const auto *Cast = dyn_cast<CastExpr>(P);
-          Cast && Cast->getCastKind() == CK_ArrayToPointerDecay) {
-        Child = P;
-        continue;
-      }
-      if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(P)) {
-        if (Subscript->getBase() != Child ||
-            !isa<CastExpr>(Subscript->getBase()->IgnoreParens()))
-          return false;
-        Child = P;
-        continue;
-      }
-      if (const auto *B = dyn_cast<BinaryOperator>(P))
-        return B->getOpcode() == BO_Assign && B->getLHS() == Child;
-      if (const auto *U = dyn_cast<UnaryOperator>(P))
-        return U->getOpcode() == UO_AddrOf;
+    const auto *P = dyn_cast_or_null<Expr>(parentOf(Node));
+    if (!P)
       return false;
-    }
+    if (const auto *B = dyn_cast<BinaryOperator>(P))
+      return B->getOpcode() == BO_Assign && B->getLHS() == Node;
+    if (const auto *U = dyn_cast<UnaryOperator>(P))
+      return U->getOpcode() == UO_AddrOf;
+    if (const auto *Member = dyn_cast<MemberExpr>(P))
+      return !Member->isArrow() && isOnlyAssigned(P);
+    if (const auto *Cast = dyn_cast<CastExpr>(P))
+      return Cast->getCastKind() == CK_ArrayToPointerDecay && isOnlyAssigned(P);
+    if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(P))
+      return Subscript->getBase() == Node &&
+             isa<CastExpr>(Node->IgnoreParens()) && isOnlyAssigned(P);
+    return isa<ParenExpr>(P) && isOnlyAssigned(P);
   }
 
   /// True if an operation that encloses the assignment E may still use the old
@@ -445,7 +369,6 @@ private:
   }
 
   void collect(const Operation &Op) {
-    constexpr Sink Always = {Sink::Kind::Always, nullptr};
     switch (Op.K) {
     case Operation::Kind::Blank:
     // The read is recorded at the edge of the operation that uses the value.
@@ -478,15 +401,12 @@ private:
       if (!Op.Var->hasLocalStorage())
         return;
       keep(Op.Var->getInit());
-      if (Op.Var->getInit())
-        read(Op.Var->getInit(), {Sink::Kind::IfLive, Op.Var});
-      QualType T = Op.Var->getType();
-      while (const ArrayType *Array = Context.getAsArrayType(T)) {
+      read(Op.Var->getInit(), {Sink::Kind::IfLive, Op.Var});
+      for (QualType T = Op.Var->getType();
+           const ArrayType *Array = Context.getAsArrayType(T);
+           T = Array->getElementType())
         if (const auto *Variable = dyn_cast<VariableArrayType>(Array))
-          if (Variable->getSizeExpr())
-            read(Variable->getSizeExpr(), Always);
-        T = Array->getElementType();
-      }
+          read(Variable->getSizeExpr(), Always);
       if (isVariableLength(Op.Var))
         return;
       addWrite({Op.Var, nullptr, true});
@@ -504,15 +424,12 @@ private:
 
   /// Records the reads and writes of the outermost operator of \p E.
   void collectEvaluation(const Expr *E) {
-    constexpr Sink Always = {Sink::Kind::Always, nullptr};
     if (const auto *B = dyn_cast<BinaryOperator>(E)) {
       if (B->isLogicalOp())
         return;
       if (B->isAssignmentOp()) {
         write(B->getLHS(), B);
-        bool Needed = !Result.Assignments.back().Write.Var ||
-                      (B->isCompoundAssignmentOp() && canBeUndefined(B));
-        Sink To = Needed ? Always : Sink{Sink::Kind::IfLive, B};
+        const Sink To = operandSink(B);
         keep(B->getRHS());
         read(B->getRHS(), To);
         if (B->isCompoundAssignmentOp())
@@ -527,8 +444,7 @@ private:
     if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       if (U->isIncrementDecrementOp()) {
         write(U->getSubExpr(), U);
-        bool Needed = !Result.Assignments.back().Write.Var || canBeUndefined(U);
-        read(U->getSubExpr(), Needed ? Always : Sink{Sink::Kind::IfLive, U});
+        read(U->getSubExpr(), operandSink(U));
         return;
       }
       if (U->getOpcode() == UO_AddrOf) {
@@ -581,8 +497,7 @@ private:
     // Conservatively, any other expression reads all of its operands and
     // memory.
     for (const Stmt *Child : E->children())
-      if (const auto *Operand = dyn_cast_or_null<Expr>(Child))
-        read(Operand, Always);
+      read(dyn_cast_or_null<Expr>(Child), Always);
     addRead({nullptr, Always});
     Result.Edges.back().ReadsVolatile |= isa<AtomicExpr>(E);
     if (isa<VAArgExpr>(E))
@@ -619,33 +534,18 @@ EdgeFacts FunctionFacts::edge(EdgeId E) const {
 }
 
 const VarDecl *baseVariable(const Expr *LValue) {
-  for (;;) {
-    LValue = stripWrappers(LValue);
-    if (const auto *Ref = dyn_cast<DeclRefExpr>(LValue)) {
-      const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
-      return V && !isMemory(V) ? V : nullptr;
-    }
-    if (const Expr *Whole = selectionOf(LValue).Whole) {
-      LValue = Whole;
-      continue;
-    }
-    if (const auto *Cast = dyn_cast<CastExpr>(LValue);
-        Cast && (Cast->getCastKind() == CK_NoOp ||
-                 Cast->getCastKind() == CK_LValueToRValue)) {
-      LValue = Cast->getSubExpr();
-      continue;
-    }
-    return nullptr;
+  LValue = stripWrappers(LValue);
+  if (const auto *Ref = dyn_cast<DeclRefExpr>(LValue)) {
+    const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
+    return V && !isMemory(V) ? V : nullptr;
   }
-}
-
-void namedAddressesTakenIn(const Stmt *S,
-                           llvm::SetVector<const VarDecl *> &Into) {
-  llvm::SetVector<const VarDecl *> All;
-  addressesTakenIn(S, All);
-  for (const VarDecl *V : All)
-    if (!isMemory(V))
-      Into.insert(V);
+  if (const Expr *Whole = selectionOf(LValue).Whole)
+    return baseVariable(Whole);
+  const auto *Cast = dyn_cast<CastExpr>(LValue);
+  return Cast && (Cast->getCastKind() == CK_NoOp ||
+                  Cast->getCastKind() == CK_LValueToRValue)
+             ? baseVariable(Cast->getSubExpr())
+             : nullptr;
 }
 
 FunctionFacts factsOf(const CFA &C, ASTContext &Context) {

@@ -79,6 +79,7 @@ class FunctionFacts {
 public:
   EdgeFacts edge(EdgeId E) const;
   unsigned size() const { return Edges.size(); }
+  /// Omits the variables that count as memory.
   llvm::SetVector<const clang::VarDecl *> AddressTaken;
   /// The variables that are written by name, other than by their initializers.
   llvm::SmallPtrSet<const clang::VarDecl *, 8> Assigned;
@@ -105,11 +106,6 @@ private:
   std::vector<ReadFact> Reads;
   std::vector<Assignment> Assignments;
 };
-/// Adds to \p Into the variables whose address is taken in \p S, except for
-/// variable-length arrays, static locals and aliases, which are not tracked
-/// individually.
-void namedAddressesTakenIn(const clang::Stmt *S,
-                           llvm::SetVector<const clang::VarDecl *> &Into);
 
 /// Returns true if the unary or binary operation \p E has undefined behavior for
 /// some operand values. Signed overflow counts only if it traps, so that a loop

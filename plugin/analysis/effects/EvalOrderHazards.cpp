@@ -11,7 +11,8 @@
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseMap.h"
-#include <deque>
+#include "llvm/Support/SaveAndRestore.h"
+#include <memory>
 
 using namespace clang;
 
@@ -43,7 +44,7 @@ struct WriteSet {
 
 /// Computes the objects that each call may write, including through its
 /// transitive callees.
-class CallWrites : public Visitor {
+class CallWrites {
 public:
   CallWrites(UnitCFAs &Unit, PointsTo *Pointers)
       : Graph(CallGraph::get(Unit)), Pointers(Pointers) {
@@ -53,57 +54,27 @@ public:
         recordExternalCall(*Call);
 
     std::vector<WriteSet> Own(Graph.numFunctions());
-    for (unsigned I = 0; I < Graph.numFunctions(); ++I) {
-      Current = &Own[I];
-      TraverseStmt(Unit.Functions[I].Decl->getBody());
-    }
+    for (unsigned I = 0; I < Graph.numFunctions(); ++I)
+      forEachVisited(Unit.Functions[I].Decl->getBody(), [&](const Stmt *S) {
+        if (const Expr *Target = targetOf(S))
+          write(Target, Own[I]);
+        addExternalEffect(*S, Own[I]);
+      });
     ByComponent = Graph.summarize(Own);
   }
 
   /// Adds to \p Into the objects that may be written by the calls that \p S
   /// itself makes. Calls in the children of \p S are ignored.
   void addEffect(const Stmt &S, WriteSet &Into) const {
-    if (const auto *Call = dyn_cast<CallExpr>(&S)) {
-      addExternalEffect(*Call, Into);
+    addExternalEffect(S, Into);
+    if (const auto *Call = dyn_cast<CallExpr>(&S))
       Into.join(ByComponent[Graph.componentOf(Graph.nodeOf(*Call))]);
-    }
     // Declarations with cleanup functions, and assembly, can occur in a
     // statement expression.
     if (const auto *Decls = dyn_cast<DeclStmt>(&S))
       for (const Decl *D : Decls->decls())
-        if (const auto *Cleanup = D->getAttr<CleanupAttr>())
-          Into.join(ByComponent[Graph.componentOf(
-              Graph.nodeOf(*Cleanup->getFunctionDecl()))]);
-    Into.ByPointer |= isa<AtomicExpr>(S);
-    if (isa<AsmStmt>(S))
-      Into.ByPointer = Into.AnyGlobal = true;
-  }
-
-  bool VisitBinaryOperator(BinaryOperator *B) override {
-    if (B->isAssignmentOp())
-      write(B->getLHS());
-    return true;
-  }
-
-  bool VisitUnaryOperator(UnaryOperator *U) override {
-    if (U->isIncrementDecrementOp())
-      write(U->getSubExpr());
-    return true;
-  }
-
-  bool VisitStmt(Stmt *S) override {
-    Current->ByPointer |= isa<AtomicExpr>(S);
-    return true;
-  }
-
-  bool VisitAsmStmt(AsmStmt *) override {
-    Current->ByPointer = Current->AnyGlobal = true;
-    return true;
-  }
-
-  bool VisitCallExpr(CallExpr *Call) override {
-    addExternalEffect(*Call, *Current);
-    return true;
+        if (const FunctionDecl *Cleanup = cleanupOf(*D))
+          Into.join(ByComponent[Graph.componentOf(Graph.nodeOf(*Cleanup))]);
   }
 
 private:
@@ -127,13 +98,20 @@ private:
         By.ByPointer |= Call.getNumArgs() != 0;
       else
         for (const Expr *Argument : Call.arguments())
-          addReachable(Pointers->targets(Argument), By.Objects);
+          for (PointsTo::Object O : Pointers->targets(Argument))
+            Pointers->addReachable(O, By.Objects);
     }
   }
 
-  /// Adds the writes that code outside the unit may perform during Call.
-  void addExternalEffect(const CallExpr &Call, WriteSet &Into) const {
-    const FunctionDecl *F = Call.getDirectCallee();
+  /// Adds the writes of \p S if it is atomic, assembly, or a call that may run
+  /// code outside the unit.
+  void addExternalEffect(const Stmt &S, WriteSet &Into) const {
+    Into.ByPointer |= isa<AtomicExpr, AsmStmt>(S);
+    Into.AnyGlobal |= isa<AsmStmt>(S);
+    const auto *Call = dyn_cast<CallExpr>(&S);
+    if (!Call)
+      return;
+    const FunctionDecl *F = Call->getDirectCallee();
     if (!F)
       Into.ByPointer = true;
     else if (const auto Found = Externals.find(F->getCanonicalDecl());
@@ -141,37 +119,22 @@ private:
       Into.join(Found->second);
   }
 
-  /// Adds From and all objects that can be reached from it through pointers.
-  void addReachable(const PointsTo::Objects &From, PointsTo::Objects &Into) {
-    std::vector<PointsTo::Object> Work;
-    for (PointsTo::Object O : From)
-      Work.push_back(O);
-    while (!Work.empty()) {
-      const PointsTo::Object At = Work.back();
-      Work.pop_back();
-      if (Into.test_and_set(At))
-        for (PointsTo::Object Held : Pointers->held(At))
-          Work.push_back(Held);
-    }
-  }
-
-  void write(const Expr *LValue) {
+  void write(const Expr *LValue, WriteSet &Into) {
     const VarDecl *V = variableOf(LValue);
     if (!V && Pointers)
-      Current->Objects |= Pointers->places(LValue);
+      Into.Objects |= Pointers->places(LValue);
     else if (!V)
-      Current->ByPointer = true;
+      Into.ByPointer = true;
     else if (isAlias(*V))
-      Current->AnyGlobal = Current->ByPointer = true;
+      Into.AnyGlobal = Into.ByPointer = true;
     else if (!V->hasLocalStorage() &&
              (!V->getIdentifier() ||
               !compat::startsWith(V->getName(), "__transver_")))
-      Current->Named.insert(V->getCanonicalDecl());
+      Into.Named.insert(V->getCanonicalDecl());
   }
 
   const CallGraph &Graph;
   PointsTo *Pointers;
-  WriteSet *Current = nullptr; ///< The writes of the function being traversed.
   llvm::DenseMap<const FunctionDecl *, WriteSet> Externals;
   std::vector<WriteSet> ByComponent;
 };
@@ -184,11 +147,8 @@ public:
   std::vector<EvalOrderHazard> Found;
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
-    const bool Outer = IsInFunction;
-    IsInFunction = true;
-    const bool Continues = Visitor::TraverseFunctionDecl(F);
-    IsInFunction = Outer;
-    return Continues;
+    llvm::SaveAndRestore<bool> Saved(IsInFunction, true);
+    return Visitor::TraverseFunctionDecl(F);
   }
   bool VisitBinaryOperator(BinaryOperator *B) override {
     if (B->isCompoundAssignmentOp() ||
@@ -255,20 +215,17 @@ private:
     if (!S || !IsInFunction || isa<UnaryExprOrTypeTraitExpr>(S) ||
         (isa<Expr>(S) && S->child_begin() == S->child_end()))
       return nullptr;
-    const auto Old = EffectAt.find(S);
-    if (Old != EffectAt.end())
-      return Old->second ? &Effects[Old->second - 1] : nullptr;
+    if (const auto Old = EffectAt.find(S); Old != EffectAt.end())
+      return Old->second.get();
     WriteSet All;
     Calls.addEffect(*S, All);
     for (const Stmt *Child : S->children())
       if (const WriteSet *Of = effectOf(Child))
         All.join(*Of);
+    std::unique_ptr<WriteSet> &New = EffectAt[S];
     if (All.any())
-      Effects.push_back(std::move(All));
-    else
-      return EffectAt[S] = 0, nullptr;
-    EffectAt[S] = Effects.size();
-    return &Effects.back();
+      New = std::make_unique<WriteSet>(std::move(All));
+    return New.get();
   }
 
   /// Returns true if the writes in \p By may modify \p V or a part of it.
@@ -387,10 +344,8 @@ private:
   const CallWrites Calls;
   PointsTo *Pointers;
   bool IsInFunction = false;
-  /// Caches effectOf(): maps a statement to 1 + its index in Effects, or to 0
-  /// if it contains no call that writes anything.
-  llvm::DenseMap<const Stmt *, unsigned> EffectAt;
-  std::deque<WriteSet> Effects;
+  /// Caches effectOf().
+  llvm::DenseMap<const Stmt *, std::unique_ptr<WriteSet>> EffectAt;
   llvm::DenseSet<std::pair<const Expr *, int>> Seen;
 };
 

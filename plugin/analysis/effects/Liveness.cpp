@@ -18,7 +18,7 @@ public:
       if (isInside(C.Edges[E]))
         number(E);
     At.resize(C.Locations.size());
-    for (int L = Region.find_first(); L >= 0; L = Region.find_next(L))
+    for (LocationId L : Region.set_bits())
       At[L].resize(Entities.size());
   }
 
@@ -51,7 +51,7 @@ public:
   }
 
   void collect(LocationId L, llvm::SetVector<const VarDecl *> &Into) const {
-    for (int T = At[L].find_first(); T >= 0; T = At[L].find_next(T))
+    for (unsigned T : At[L].set_bits())
       if (IsVariable.test(T))
         Into.insert(static_cast<const VarDecl *>(Entities[T]));
   }
@@ -66,9 +66,7 @@ private:
         Index.try_emplace({Entity, unsigned(Variable)}, Entities.size());
     if (New) {
       Entities.push_back(Entity);
-      IsVariable.resize(Entities.size());
-      if (Variable)
-        IsVariable.set(Found->second);
+      IsVariable.push_back(Variable);
     }
     return Found->second;
   }
@@ -120,11 +118,7 @@ private:
     if (F.Assignment) {
       bool Needed = holds(F.OwnValue, Live) ||
                     (F.Write->Var && Live.test(indexOf(F.Write->Var)));
-      unsigned Bit = indexOf(F.Assignment, false);
-      if (Needed)
-        Live.set(Bit);
-      else
-        Live.reset(Bit);
+      Live[indexOf(F.Assignment, false)] = Needed;
     }
     if (F.Write && F.Write->Var && F.Write->Whole)
       Live.reset(indexOf(F.Write->Var));

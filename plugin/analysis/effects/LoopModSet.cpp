@@ -4,6 +4,7 @@
 #include "analysis/effects/LoopModSet.h"
 #include "product/TypePunning.h"
 #include "support/Compat.h"
+#include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/ExprCXX.h"
@@ -74,28 +75,24 @@ ProgramWrites::ProgramWrites(UnitCFAs &Unit)
   }
 }
 
-void ProgramWrites::summarize(const Stmt *S, Summary &Into) const {
-  if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
-    return;
-  if (const Expr *Target = targetOf(S))
-    Into.Writes.push_back({Target, nullptr});
-  if (const auto *D = dyn_cast<DeclStmt>(S))
-    for (const Decl *Each : D->decls()) {
-      if (const auto *V = dyn_cast<VarDecl>(Each);
-          V && V->hasLocalStorage() && V->getInit())
-        Into.Initialized.push_back(V);
-      if (const auto *Cleanup = Each->getAttr<CleanupAttr>())
-        Into.Callees.push_back(Graph.nodeOf(*Cleanup->getFunctionDecl()));
+void ProgramWrites::summarize(const Stmt *Code, Summary &Into) const {
+  forEachOutsideSizeof(Code, [&](const Stmt *S) {
+    if (const Expr *Target = targetOf(S))
+      Into.Writes.push_back({Target, nullptr});
+    if (const auto *D = dyn_cast<DeclStmt>(S))
+      for (const Decl *Each : D->decls()) {
+        if (const auto *V = dyn_cast<VarDecl>(Each);
+            V && V->hasLocalStorage() && V->getInit())
+          Into.Initialized.push_back(V);
+        if (const FunctionDecl *Cleanup = cleanupOf(*Each))
+          Into.Callees.push_back(Graph.nodeOf(*Cleanup));
+      }
+    if (const auto *Call = dyn_cast<CallExpr>(S)) {
+      Into.Callees.push_back(Graph.nodeOf(*Call));
+      const FunctionDecl *F = Call->getDirectCallee();
+      if (F ? !F->hasBody() : !Calls.takenExternals().empty())
+        Into.Writes.push_back({nullptr, Call});
     }
-  if (const auto *Call = dyn_cast<CallExpr>(S)) {
-    Into.Callees.push_back(Graph.nodeOf(*Call));
-    const FunctionDecl *F = Call->getDirectCallee();
-    if (F ? !F->hasBody() : !Calls.takenExternals().empty())
-      Into.Writes.push_back({nullptr, Call});
-  }
-  forEachChild(S, [&](const Stmt *Child) {
-    summarize(Child, Into);
-    return true;
   });
 }
 
@@ -113,25 +110,24 @@ llvm::BitVector ProgramWrites::calledBy(const Summary &Own) const {
   return Called;
 }
 
-const CallExpr *LoopModSet::releaseIn(const Region &R) {
-  const Summary Own = Code.summaryOf(R);
-  const auto In = [](const Summary &S) -> const CallExpr * {
-    for (const Write &W : S.Writes) {
-      if (!W.Call)
-        continue;
-      const FunctionDecl *F = W.Call->getDirectCallee();
-      if (!F || externalEffectOf(*F) == External::Frees ||
-          externalEffectOf(*F) == External::Resizes)
-        return W.Call;
-    }
-    return nullptr;
-  };
-  if (const CallExpr *Call = In(Own))
-    return Call;
-  const llvm::BitVector Called = Code.calledBy(Own);
+std::vector<ProgramWrites::Write>
+ProgramWrites::writesDuring(const Region &R) const {
+  Summary Own = summaryOf(R);
+  const llvm::BitVector Called = calledBy(Own);
   for (unsigned I : Called.set_bits())
-    if (const CallExpr *Call = In(Code.Summaries[I]))
-      return Call;
+    llvm::append_range(Own.Writes, Summaries[I].Writes);
+  return std::move(Own.Writes);
+}
+
+const CallExpr *LoopModSet::releaseIn(const Region &R) {
+  for (const Write &W : Code.writesDuring(R)) {
+    if (!W.Call)
+      continue;
+    const FunctionDecl *F = W.Call->getDirectCallee();
+    if (!F || externalEffectOf(*F) == External::Frees ||
+        externalEffectOf(*F) == External::Resizes)
+      return W.Call;
+  }
   return nullptr;
 }
 
@@ -173,18 +169,12 @@ bool LoopModSet::preservesMemory() {
     const VarDecl *V = variableOf(W.LValue);
     return !V || isUntracked(V);
   };
-  for (const Region &R : Regions) {
-    const Summary Own = Code.summaryOf(R);
-    const llvm::BitVector Called = Code.calledBy(Own);
-    if (llvm::any_of(Own.Writes, Writes) ||
+  for (const Region &R : Regions)
+    if (llvm::any_of(Code.writesDuring(R), Writes) ||
         (R.isRecursion() &&
          llvm::any_of(Unit.Functions[R.Function].Decl->parameters(),
                       [&](const VarDecl *P) { return isUntracked(P); })))
       return false;
-    for (unsigned I : Called.set_bits())
-      if (llvm::any_of(Code.Summaries[I].Writes, Writes))
-        return false;
-  }
   return !Unit.typePunning().areWritten();
 }
 
@@ -196,17 +186,8 @@ static unsigned functionOf(const VarDecl *V, const UnitCFAs &Unit) {
 }
 
 void LoopModSet::untrack(PointsTo::Object O) {
-  std::vector<PointsTo::Object> Work = {O};
-  while (!Work.empty()) {
-    PointsTo::Object At = Work.back();
-    Work.pop_back();
-    if (Untracked.test(At))
-      continue;
-    Untracked.set(At);
+  if (Pointers.addReachable(O, Untracked))
     Settled = false;
-    for (PointsTo::Object Held : Pointers.held(At))
-      Work.push_back(Held);
-  }
 }
 
 void LoopModSet::untrackAll(const PointsTo::Objects &Set) {
@@ -222,14 +203,11 @@ static bool isInside(const Region &R, const VarDecl *V) {
   // is merely shadowed by another declaration is not.
   if (R.isLabel())
     return !R.Scope.count(V->getIdentifier());
-  std::function<bool(const Stmt *)> Declares = [&](const Stmt *S) {
-    if (!S)
-      return false;
-    if (const auto *D = dyn_cast<DeclStmt>(S))
-      if (llvm::is_contained(D->decls(), V))
-        return true;
-    return !forEachChild(S,
-                         [&](const Stmt *Child) { return !Declares(Child); });
+  const auto Declares = [&](const Stmt *Code) {
+    return anyIn(Code, [&](const Stmt *S) {
+      const auto *D = dyn_cast<DeclStmt>(S);
+      return D && llvm::is_contained(D->decls(), V);
+    });
   };
   if (const auto *For = dyn_cast<ForStmt>(R.Head))
     return Declares(For->getBody());
@@ -344,20 +322,18 @@ void LoopModSet::plan(Region &R) {
   R.Arrays.clear();
   RegionCallers = Code.Graph.reaching(R.Function);
   Summary Own;
-  if (R.Head) {
-    if (R.isLabel()) {
-      Own = Code.Summaries[R.Function];
-      // A backward goto may execute declarations again, so their initializers
-      // count as writes.
-      for (const VarDecl *V : Own.Initialized)
-        change(R, Pointers.objectOf(V), true, {}, true);
-    } else if (const auto *For = dyn_cast<ForStmt>(R.Head)) {
-      Code.summarize(For->getCond(), Own);
-      Code.summarize(For->getInc(), Own);
-      Code.summarize(For->getBody(), Own);
-    } else {
-      Code.summarize(R.Head, Own);
-    }
+  if (R.isLabel()) {
+    Own = Code.Summaries[R.Function];
+    // A backward goto may execute declarations again, so their initializers
+    // count as writes.
+    for (const VarDecl *V : Own.Initialized)
+      change(R, Pointers.objectOf(V), true, {}, true);
+  } else if (const auto *For = dyn_cast_or_null<ForStmt>(R.Head)) {
+    Code.summarize(For->getCond(), Own);
+    Code.summarize(For->getInc(), Own);
+    Code.summarize(For->getBody(), Own);
+  } else if (R.Head) {
+    Code.summarize(R.Head, Own);
   } else {
     Own = Code.Summaries[R.Function];
     for (const ParmVarDecl *P : Unit.Functions[R.Function].Decl->parameters()) {
@@ -418,9 +394,8 @@ const Expr *LoopModSet::variablePassedByAddress(const Expr *Argument) {
   const auto *U = dyn_cast<UnaryOperator>(Argument->IgnoreParenCasts());
   if (!U || U->getOpcode() != UO_AddrOf)
     return nullptr;
-  const Expr *LValue = U->getSubExpr()->IgnoreParens();
-  const auto *Ref = dyn_cast<DeclRefExpr>(LValue);
-  return Ref && isa<VarDecl>(Ref->getDecl()) ? LValue : nullptr;
+  return namedVariable(U->getSubExpr()) ? U->getSubExpr()->IgnoreParens()
+                                        : nullptr;
 }
 
 /// Handles a call of an external function. A variable that is passed as `&v` is
@@ -460,10 +435,9 @@ bool LoopModSet::isUntracked(const Expr *E) {
 }
 
 bool LoopModSet::reachesUntracked(const VarDecl *V) {
-  PointsTo::Objects Reached = Pointers.held(Pointers.objectOf(V));
-  for (bool Grows = true; std::exchange(Grows, false);)
-    for (PointsTo::Object O : PointsTo::Objects(Reached))
-      Grows |= (Reached |= Pointers.held(O));
+  PointsTo::Objects Reached;
+  for (PointsTo::Object O : Pointers.held(Pointers.objectOf(V)))
+    Pointers.addReachable(O, Reached);
   return Reached.intersects(Untracked);
 }
 
@@ -474,28 +448,20 @@ LoopModSet::LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays,
 
   // The lvalues that are accessed through pointers.
   std::vector<const Expr *> Accesses;
-  std::function<void(const Stmt *)> FindAccesses = [&](const Stmt *S) {
-    if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
-      return;
+  const auto FindAccess = [&](const Stmt *S) {
     if (const auto *E = dyn_cast<Expr>(S);
         E && E->isLValue() &&
-        (isa<UnaryOperator>(E) || isa<MemberExpr>(E) ||
-         isa<ArraySubscriptExpr>(E)) &&
-        !variableOf(E))
+        isa<UnaryOperator, MemberExpr, ArraySubscriptExpr>(E) && !variableOf(E))
       Accesses.push_back(E);
     // A volatile read yields an arbitrary pointer.
     if (const auto *Load = dyn_cast<ImplicitCastExpr>(S);
         Load && Load->getCastKind() == CK_LValueToRValue &&
         Load->getSubExpr()->getType().isVolatileQualified())
       untrackAll(Pointers.targets(Load));
-    forEachChild(S, [&](const Stmt *Child) {
-      FindAccesses(Child);
-      return true;
-    });
   };
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (isReached(I))
-      FindAccesses(Unit.Functions[I].Decl->getBody());
+      forEachOutsideSizeof(Unit.Functions[I].Decl->getBody(), FindAccess);
 
   untrack(PointsTo::Unknown);
   for (const VarDecl *V : Pointers.variables())

@@ -75,11 +75,13 @@ public:
   /// Returns the indices of the functions that are reachable in the call graph
   /// from the callees listed in \p Own.
   llvm::BitVector calledBy(const Summary &Own) const;
-  void summarize(const clang::Stmt *S, Summary &Into) const;
+  void summarize(const clang::Stmt *Code, Summary &Into) const;
   /// Returns the writes and calls that occur in the code of \p R, excluding
   /// those in its callees. The result may also cover code outside the loop,
   /// such as the initializer of a `for` statement.
   Summary summaryOf(const Region &R) const;
+  /// Returns the writes of summaryOf(), followed by those of the callees.
+  std::vector<Write> writesDuring(const Region &R) const;
 
 private:
   const CallTargets &Calls;

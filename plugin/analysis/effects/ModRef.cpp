@@ -46,50 +46,41 @@ void Effect::join(const Effect &Other) {
   Frees |= Other.Frees;
 }
 
+/// Returns true if \p E is an address within the running function's frame.
+static bool isFrameAddress(const Expr *E) {
+  E = E->IgnoreParenCasts();
+  if (const auto *Call = dyn_cast<CallExpr>(E)) {
+    const unsigned Id = Call->getBuiltinCallee();
+    return Id == Builtin::BI__builtin_frame_address ||
+           Id == Builtin::BI__builtin_alloca || Id == Builtin::BIalloca;
+  }
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
+    if (U->getOpcode() == UO_AddrOf)
+      E = U->getSubExpr();
+  const VarDecl *V = E->getType()->isArrayType() || isa<DeclRefExpr>(E)
+                         ? baseVariable(E)
+                         : nullptr;
+  return V && V->hasLocalStorage() &&
+         (V->getType()->isArrayType() || E->getType()->isArrayType() ||
+          !V->getType()->isPointerType());
+}
+
 /// Returns true if \p F converts the address of a local variable to an integer,
 /// or uses it in a relational comparison or pointer subtraction. The result of
 /// such an operation may differ between calls of \p F.
 static bool computesWithOwnAddresses(const FunctionDecl &F) {
-  struct Finder : Visitor {
-    bool Found = false;
-    static bool isOwn(const Expr *E) {
-      E = E->IgnoreParenCasts();
-      if (const auto *Call = dyn_cast<CallExpr>(E)) {
-        const FunctionDecl *Callee = Call->getDirectCallee();
-        switch (Callee ? Callee->getBuiltinID() : 0) {
-        case Builtin::BI__builtin_frame_address:
-        case Builtin::BI__builtin_alloca:
-        case Builtin::BIalloca:
-          return true;
-        default:
-          return false;
-        }
-      }
-      if (const auto *U = dyn_cast<UnaryOperator>(E))
-        if (U->getOpcode() == UO_AddrOf)
-          E = U->getSubExpr();
-      const VarDecl *V = E->getType()->isArrayType() || isa<DeclRefExpr>(E)
-                             ? baseVariable(E)
-                             : nullptr;
-      return V && V->hasLocalStorage() &&
-             (V->getType()->isArrayType() || E->getType()->isArrayType() ||
-              !V->getType()->isPointerType());
-    }
-    bool VisitCastExpr(CastExpr *Cast) override {
+  bool Found = false;
+  forEachVisited(F.getBody(), [&](const Stmt *S) {
+    if (const auto *Cast = dyn_cast<CastExpr>(S))
       Found |= Cast->getCastKind() == CK_PointerToIntegral &&
-               isOwn(Cast->getSubExpr());
-      return !Found;
-    }
-    bool VisitBinaryOperator(BinaryOperator *B) override {
-      if ((B->isRelationalOp() || B->getOpcode() == BO_Sub) &&
-          B->getLHS()->getType()->isPointerType() &&
-          B->getRHS()->getType()->isPointerType())
-        Found |= isOwn(B->getLHS()) || isOwn(B->getRHS());
-      return !Found;
-    }
-  } Addresses;
-  Addresses.TraverseStmt(F.getBody());
-  return Addresses.Found;
+               isFrameAddress(Cast->getSubExpr());
+    if (const auto *B = dyn_cast<BinaryOperator>(S);
+        B && (B->isRelationalOp() || B->getOpcode() == BO_Sub) &&
+        B->getLHS()->getType()->isPointerType() &&
+        B->getRHS()->getType()->isPointerType())
+      Found |= isFrameAddress(B->getLHS()) || isFrameAddress(B->getRHS());
+  });
+  return Found;
 }
 
 //===----------------------------------------------------------------------===//

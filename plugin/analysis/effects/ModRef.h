@@ -196,7 +196,6 @@ private:
   mutable std::vector<const clang::VarDecl *> Variables;
   mutable llvm::DenseMap<const clang::Decl *, unsigned> BitOf;
   mutable llvm::DenseMap<const clang::CallExpr *, HiddenEffect> OfCall;
-  /// Globals whose value is used.
 };
 
 } // namespace transver

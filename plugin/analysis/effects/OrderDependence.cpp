@@ -235,12 +235,11 @@ private:
       return All;
     if (const auto *Generic = dyn_cast<GenericSelectionExpr>(S))
       return check(Generic->getResultExpr());
-    forEachChild(S, [&](const Stmt *Child) {
+    forAllChildren(S, [&](const Stmt *Child) {
       const Footprint Own = check(Child);
       if (!Found && hasUnsequencedOperands(*S) && conflict(All, Own))
         Found = cast<Expr>(S);
       All.join(Own);
-      return true;
     });
     if (!Found && modifiesTwice(*S))
       Found = cast<Expr>(S);

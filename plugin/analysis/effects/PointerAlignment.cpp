@@ -26,7 +26,7 @@ uint64_t getPointeeAlignment(QualType Pointer, const ASTContext &Context) {
 
 namespace {
 
-class MisalignmentFinder : public Visitor {
+class MisalignmentFinder : public UserCodeVisitor {
 public:
   explicit MisalignmentFinder(ASTContext &Context) : Context(Context) {}
 
@@ -41,10 +41,6 @@ public:
     if (UntypedWrite && HoldsPointers)
       return UntypedWrite;
     return Found;
-  }
-
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
 
   bool VisitDeclRefExpr(DeclRefExpr *E) override {

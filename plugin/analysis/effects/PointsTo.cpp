@@ -59,23 +59,20 @@ Inclusions::Object Inclusions::objectOf(const VarDecl *V) {
   V = V->getCanonicalDecl();
   auto [Found, New] = Known.try_emplace(V, 0);
   if (New) {
-    Object O = newObject(V);
-    Known[V] = O;
+    Found->second = newObject(V);
     // A variable that another unit defines may point to anything that has
     // escaped.
     if (V->hasExternalStorage() && !V->getDefinition())
-      include(ContentOf[Unknown], ContentOf[O]);
-    return O;
+      include(ContentOf[Unknown], ContentOf[Found->second]);
   }
   return Found->second;
 }
 
 Inclusions::Object Inclusions::objectOf(const Stmt *Site) {
   auto [Found, New] = Known.try_emplace(Site, 0);
-  if (!New)
-    return Found->second;
-  Object O = newObject(nullptr);
-  return Known[Site] = O;
+  if (New)
+    Found->second = newObject(nullptr);
+  return Found->second;
 }
 
 void Inclusions::include(Node From, Node To) {
@@ -220,8 +217,8 @@ PointsTo::Node PointsTo::value(const Expr *E) {
 PointsTo::Node PointsTo::computeValue(const Expr *E) {
   if (E->isLValue())
     return Sets.load(place(E));
-  if (const auto *P = dyn_cast<ParenExpr>(E))
-    return value(P->getSubExpr());
+  if (E != E->IgnoreParens())
+    return value(E->IgnoreParens());
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     const Expr *Sub = Cast->getSubExpr();
     switch (Cast->getCastKind()) {
@@ -266,18 +263,11 @@ PointsTo::Node PointsTo::computeValue(const Expr *E) {
     return call(Call);
   if (const auto *M = dyn_cast<MemberExpr>(E)) // A member of a struct rvalue.
     return value(M->getBase());
-  if (const auto *G = dyn_cast<GenericSelectionExpr>(E))
-    return value(G->getResultExpr());
-  if (const auto *C = dyn_cast<ChooseExpr>(E))
-    return value(C->getChosenSubExpr());
   if (const auto *F = dyn_cast<FullExpr>(E))
     return value(F->getSubExpr());
   if (const auto *S = dyn_cast<StmtExpr>(E)) {
     walk(S->getSubStmt());
-    const auto *Last = S->getSubStmt()->body_empty()
-                           ? nullptr
-                           : dyn_cast<Expr>(S->getSubStmt()->body_back());
-    return value(Last);
+    return value(dyn_cast_or_null<Expr>(S->getSubStmt()->body_back()));
   }
   // The literal that wraps a transparent union's argument is not an object.
   if (const auto *L = dyn_cast<CompoundLiteralExpr>(E))
@@ -296,14 +286,12 @@ PointsTo::Node PointsTo::computeValue(const Expr *E) {
   }
   if (isa<OffsetOfExpr>(E) && !E->isEvaluatable(Unit.Context))
     problem("an offsetof with a variable index", E->getExprLoc());
-  if (isa<UnaryExprOrTypeTraitExpr>(E) || isa<IntegerLiteral>(E) ||
-      isa<CharacterLiteral>(E) || isa<FloatingLiteral>(E) ||
-      isa<ImaginaryLiteral>(E) || isa<OffsetOfExpr>(E) ||
-      isa<ImplicitValueInitExpr>(E) ||
-      isa<GNUNullExpr, CXXNullPtrLiteralExpr, CXXBoolLiteralExpr>(E) ||
-      isa<NoInitExpr>(E) || isa<DeclRefExpr>(E) || isa<TypeTraitExpr>(E) ||
-      // A string literal is an rvalue only where it initializes an array.
-      isa<StringLiteral>(E))
+  // A string literal is an rvalue only where it initializes an array.
+  if (isa<UnaryExprOrTypeTraitExpr, IntegerLiteral, CharacterLiteral,
+          FloatingLiteral, ImaginaryLiteral, OffsetOfExpr,
+          ImplicitValueInitExpr, GNUNullExpr, CXXNullPtrLiteralExpr,
+          CXXBoolLiteralExpr, NoInitExpr, DeclRefExpr, TypeTraitExpr,
+          StringLiteral>(E))
     return NoObjects;
   problem("unsupported expression", E->getExprLoc());
   return NoObjects;
@@ -338,30 +326,24 @@ PointsTo::Node PointsTo::computePlace(const Expr *E) {
     if (Part.Whole->isLValue())
       return place(Part.Whole);
     // An array member of an rvalue has a temporary address.
-    Object O = Sets.objectOf(E);
-    Sets.include(value(Part.Whole), Sets.ContentOf[O]);
-    return Sets.AddressOf[O];
+    return temporary(E, Part.Whole);
   }
-  if (isa<StringLiteral>(E) || isa<PredefinedExpr>(E))
+  if (isa<StringLiteral, PredefinedExpr>(E))
     return Sets.AddressOf[Sets.objectOf(E)];
-  if (const auto *L = dyn_cast<CompoundLiteralExpr>(E)) {
-    Object O = Sets.objectOf(E);
-    Sets.include(value(L->getInitializer()), Sets.ContentOf[O]);
-    return Sets.AddressOf[O];
-  }
+  if (const auto *L = dyn_cast<CompoundLiteralExpr>(E))
+    return temporary(E, L->getInitializer());
   if (const auto *Cast = dyn_cast<CastExpr>(E))
     return place(Cast->getSubExpr());
-  if (const auto *G = dyn_cast<GenericSelectionExpr>(E))
-    return place(G->getResultExpr());
-  if (const auto *C = dyn_cast<ChooseExpr>(E))
-    return place(C->getChosenSubExpr());
-  if (!E->isLValue()) { // An rvalue whose array member is accessed.
-    Object O = Sets.objectOf(E);
-    Sets.include(value(E), Sets.ContentOf[O]);
-    return Sets.AddressOf[O];
-  }
+  if (!E->isLValue()) // An rvalue whose array member is accessed.
+    return temporary(E, E);
   problem("unsupported lvalue", E->getExprLoc());
   return NoObjects;
+}
+
+PointsTo::Node PointsTo::temporary(const Expr *Site, const Expr *Value) {
+  const Object O = Sets.objectOf(Site);
+  Sets.include(value(Value), Sets.ContentOf[O]);
+  return Sets.AddressOf[O];
 }
 
 PointsTo::Node PointsTo::call(const CallExpr *Call) {
@@ -504,10 +486,17 @@ void PointsTo::walk(const Stmt *S) {
   }
   if (const auto *R = dyn_cast<ReturnStmt>(S))
     Sets.include(value(R->getRetValue()), Results[Current]);
-  forEachChild(S, [&](const Stmt *Child) {
-    walk(Child);
-    return true;
-  });
+  forAllChildren(S, [&](const Stmt *Child) { walk(Child); });
+}
+
+bool PointsTo::addReachable(Object O, Objects &Into) const {
+  if (!Into.test_and_set(O))
+    return false;
+  for (SmallVector<Object, 16> Work = {O}; !Work.empty();)
+    for (Object Held : held(Work.pop_back_val()))
+      if (Into.test_and_set(Held))
+        Work.push_back(Held);
+  return true;
 }
 
 const PointsTo::Objects &PointsTo::returned(const FunctionDecl *F) {

@@ -121,6 +121,9 @@ public:
   const Objects &places(const clang::Expr *E) { return Sets.setOf(place(E)); }
   /// Returns the objects that pointers stored in O may point to.
   const Objects &held(Object O) const { return Sets.setOf(Sets.ContentOf[O]); }
+  /// Adds \p O and all that can be reached from it through pointers to \p Into,
+  /// whose objects are not followed again. Returns true if \p O is new.
+  bool addReachable(Object O, Objects &Into) const;
   /// Returns the objects that the result of F may point to.
   const Objects &returned(const clang::FunctionDecl *F);
   Object objectOf(const clang::VarDecl *V) { return Sets.objectOf(V); }
@@ -138,6 +141,8 @@ private:
   Node computeValue(const clang::Expr *E);
   Node place(const clang::Expr *E);
   Node computePlace(const clang::Expr *E);
+  /// Returns the address of the unnamed object at \p Site, which holds \p Value.
+  Node temporary(const clang::Expr *Site, const clang::Expr *Value);
   Node call(const clang::CallExpr *Call);
   Node callOutside(const clang::CallExpr *Call, const clang::FunctionDecl *F,
                    llvm::ArrayRef<Node> Arguments);

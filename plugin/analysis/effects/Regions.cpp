@@ -12,14 +12,6 @@ using namespace clang;
 namespace transver {
 namespace {
 
-bool contains(const Stmt *Whole, const Stmt *Part) {
-  if (Whole == Part)
-    return true;
-  return Whole && !forEachChild(Whole, [&](const Stmt *Child) {
-           return !Child || !contains(Child, Part);
-         });
-}
-
 /// Finds the loops of a function that can be entered other than at their head,
 /// by a jump to a label or a case inside them.
 class MiddleEntries {
@@ -29,18 +21,20 @@ public:
   }
 
   bool isEnteredInside(const Stmt *Loop) const {
+    if (hasCaseOfOuterSwitch(Loop))
+      return true;
     llvm::SmallPtrSet<const LabelDecl *, 4> Labels;
-    unsigned Own = 0, Inside = 0;
-    count(Loop, Labels, /*InSwitch=*/false, Own, Inside);
-    if (Own)
-      return true;
-    if (Labels.empty())
-      return false;
-    if (HasComputedGoto)
-      return true;
-    return llvm::any_of(Gotos, [&](const GotoStmt *G) {
-      return Labels.count(G->getLabel()) && !contains(Loop, G);
+    llvm::SmallPtrSet<const GotoStmt *, 4> OwnGotos;
+    forEachIn(Loop, [&](const Stmt *S) {
+      if (const auto *L = dyn_cast<LabelStmt>(S))
+        Labels.insert(L->getDecl());
+      else if (const auto *G = dyn_cast<GotoStmt>(S))
+        OwnGotos.insert(G);
     });
+    return (HasComputedGoto && !Labels.empty()) ||
+           llvm::any_of(Gotos, [&](const GotoStmt *G) {
+             return Labels.count(G->getLabel()) && !OwnGotos.count(G);
+           });
   }
   /// True if a later `goto` targets the label.
   bool isJumpedBackTo(const LabelDecl *L) const { return JumpedBack.count(L); }
@@ -60,23 +54,10 @@ private:
     }
     HasComputedGoto |= isa<IndirectGotoStmt>(S);
   }
-  /// Adds the labels in \p S to \p Labels and counts its case labels: \p Own
-  /// counts those whose switch statement is outside \p S, and \p Inside counts
-  /// the others.
-  static void count(const Stmt *S,
-                    llvm::SmallPtrSetImpl<const LabelDecl *> &Labels,
-                    bool InSwitch, unsigned &Own, unsigned &Inside) {
-    if (!S)
-      return;
-    if (const auto *L = dyn_cast<LabelStmt>(S))
-      Labels.insert(L->getDecl());
-    if (isa<SwitchCase>(S))
-      ++(InSwitch ? Inside : Own);
-    InSwitch |= isa<SwitchStmt>(S);
-    forEachChild(S, [&](const Stmt *Child) {
-      count(Child, Labels, InSwitch, Own, Inside);
-      return true;
-    });
+  static bool hasCaseOfOuterSwitch(const Stmt *S) {
+    return S && !isa<SwitchStmt>(S) &&
+           (isa<SwitchCase>(S) ||
+            llvm::any_of(S->children(), hasCaseOfOuterSwitch));
   }
 };
 
@@ -101,17 +82,6 @@ static void findRegions(const UnitCFAs &Unit, unsigned I, bool IsCutItself,
   for (const ParmVarDecl *P : F->parameters())
     if (P->getIdentifier())
       Scope[P->getIdentifier()] = P;
-  if (IsCutItself) {
-    Region R;
-    R.Function = I;
-    R.Scope = Scope;
-    Regions.push_back(std::move(R));
-  }
-  const MiddleEntries Entries(F->getBody());
-  const auto IsCut = [&](const Stmt *Loop) {
-    return !llvm::is_contained(Unwound, Loop->getBeginLoc()) &&
-           !Entries.isEnteredInside(Loop);
-  };
   const auto Add = [&](const Stmt *Head, const Names &Here,
                        const Region *Outer) {
     Region &R = Regions.emplace_back();
@@ -120,6 +90,18 @@ static void findRegions(const UnitCFAs &Unit, unsigned I, bool IsCutItself,
     R.Outer = Outer;
     R.Scope = Here;
     return &R;
+  };
+  if (IsCutItself)
+    Add(nullptr, Scope, nullptr);
+  const MiddleEntries Entries(F->getBody());
+  // Returns the region that encloses the body of the loop.
+  const auto EnterLoop = [&](const Stmt *Loop, const Names &Here,
+                             const Region *Outer) -> const Region * {
+    if (!llvm::is_contained(Unwound, Loop->getBeginLoc()) &&
+        !Entries.isEnteredInside(Loop))
+      return Add(Loop, Here, Outer);
+    UnabstractedLoops.push_back(Loop);
+    return Outer;
   };
   std::function<void(const Stmt *, Names &, const Region *)> Walk =
       [&](const Stmt *S, Names &Here, const Region *Outer) {
@@ -134,22 +116,15 @@ static void findRegions(const UnitCFAs &Unit, unsigned I, bool IsCutItself,
         if (const auto *For = dyn_cast<ForStmt>(S)) {
           Names Inner = Here;
           Walk(For->getInit(), Inner, Outer);
-          if (IsCut(S))
-            Outer = Add(S, Inner, Outer);
-          else
-            UnabstractedLoops.push_back(S);
+          Outer = EnterLoop(S, Inner, Outer);
           for (const Stmt *Part :
                {static_cast<const Stmt *>(For->getCond()),
                 static_cast<const Stmt *>(For->getInc()), For->getBody()})
             Walk(Part, Inner, Outer);
           return;
         }
-        if (isa<WhileStmt>(S) || isa<DoStmt>(S)) {
-          if (IsCut(S))
-            Outer = Add(S, Here, Outer);
-          else
-            UnabstractedLoops.push_back(S);
-        }
+        if (isa<WhileStmt, DoStmt>(S))
+          Outer = EnterLoop(S, Here, Outer);
         if (const auto *L = dyn_cast<LabelStmt>(S);
             L && Entries.isJumpedBackTo(L->getDecl()))
           Add(S, Here, Outer);
@@ -157,9 +132,8 @@ static void findRegions(const UnitCFAs &Unit, unsigned I, bool IsCutItself,
         Names Own;
         if (IsScope)
           Own = Here;
-        forEachChild(S, [&](const Stmt *Child) {
+        forAllChildren(S, [&](const Stmt *Child) {
           Walk(Child, IsScope ? Own : Here, Outer);
-          return true;
         });
       };
   Walk(F->getBody(), Scope, nullptr);

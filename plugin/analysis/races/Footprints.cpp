@@ -44,18 +44,13 @@ std::string spellConstantAddress(const Expr *Pointer, ASTContext &Context) {
 void Footprints::analyzePointers(ArrayRef<const Expr *> Passed) {
   if (!Pointers.emplace(Unit).Problem.empty())
     return Pointers.reset();
-  Escaped.set(PointsTo::Unknown);
+  Pointers->addReachable(PointsTo::Unknown, Escaped);
   for (const Expr *Argument : Passed)
-    Escaped |= Pointers->targets(Argument);
+    for (PointsTo::Object O : Pointers->targets(Argument))
+      Pointers->addReachable(O, Escaped);
   for (unsigned O = 0; O < Pointers->variables().size(); ++O)
     if (const VarDecl *V = Pointers->variable(O); V && isGlobal(*V))
-      Escaped.set(O);
-  for (PointsTo::Objects New = Escaped; !New.empty(); Escaped |= New) {
-    PointsTo::Objects Held;
-    for (PointsTo::Object O : New)
-      Held |= Pointers->held(O);
-    New.intersectWithComplement(Held, Escaped);
-  }
+      Pointers->addReachable(O, Escaped);
 }
 
 uint64_t Footprints::sizeOf(QualType T) const {
