@@ -5,10 +5,12 @@
 #include "analysis/init/UntrackedLocals.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Reached.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/Attr.h"
+#include "llvm/ADT/DenseSet.h"
 
 using namespace clang;
 
@@ -73,12 +75,9 @@ bool hasPadding(QualType T, const ASTContext &Context) {
 
 /// Finds structs with padding that may be read byte by byte. Assignments to
 /// members do not initialize the padding.
-class PaddingFinder : public Visitor {
+class PaddingFinder : public UserCodeVisitor {
 public:
   explicit PaddingFinder(const ASTContext &Context) : Context(Context) {}
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
-  }
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();
     if (!F || !F->getIdentifier() || hasOwnBody(*F))
@@ -207,11 +206,8 @@ private:
   bool ReadsBytes = false;
 };
 
-class MemoryFinder : public Visitor {
+class MemoryFinder : public UserCodeVisitor {
 public:
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
-  }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
     if (F && Block.empty() && !hasOwnBody(*F) && mayReturnUninitialized(*F))
@@ -234,33 +230,23 @@ public:
       addRead(E->getSubExpr());
     return true;
   }
-  bool VisitCompoundAssignOperator(CompoundAssignOperator *E) override {
-    addRead(E->getLHS());
-    return true;
-  }
-  bool VisitUnaryOperator(UnaryOperator *E) override {
-    if (E->isIncrementDecrementOp())
-      addRead(E->getSubExpr());
-    return true;
-  }
   bool VisitVarDecl(VarDecl *V) override {
     // In a loop, it would count as initialized by the previous iteration.
-    forEachIn(
+    forEachOutsideSizeof(
         V->hasLocalStorage() ? V->getInit() : nullptr, [&](const Stmt *S) {
-          if (isa<UnaryExprOrTypeTraitExpr>(S))
-            forEachIn(S, [&](const Stmt *Part) { Unevaluated.insert(Part); });
           const auto *Load = dyn_cast<ImplicitCastExpr>(S);
           if (!Load || Load->getCastKind() != CK_LValueToRValue ||
-              variableOf(Load->getSubExpr()) != V || Unevaluated.count(S))
+              variableOf(Load->getSubExpr()) != V)
             return;
           Block = "'" + V->getNameAsString() + "' in its own initializer";
           Reads = true;
         });
     return true;
   }
-  bool VisitAsmStmt(AsmStmt *) override { return Reads = true; }
   bool VisitStmt(Stmt *S) override {
-    Reads |= isa<AtomicExpr>(S);
+    if (isa<CompoundAssignOperator, UnaryOperator>(S) && targetOf(S))
+      addRead(targetOf(S));
+    Reads |= isa<AtomicExpr, AsmStmt>(S);
     if (isa<VAArgExpr>(S)) { // va_arg may read past the last argument.
       Block = "the argument read by 'va_arg'";
       Reads = true;
@@ -270,7 +256,6 @@ public:
   std::string found() const { return Reads ? Block : ""; }
 
 private:
-  llvm::DenseSet<const Stmt *> Unevaluated;
   std::string Block;
   bool Reads = false;
   void addRead(const Expr *LValue) {

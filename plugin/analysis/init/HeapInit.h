@@ -15,9 +15,7 @@
 #ifndef TRANSVER_ANALYSIS_INIT_HEAPINIT_H
 #define TRANSVER_ANALYSIS_INIT_HEAPINIT_H
 
-#include "support/Reached.h"
-#include "clang/AST/Expr.h"
-#include "llvm/ADT/DenseSet.h"
+#include "clang/AST/ASTContext.h"
 #include <string>
 
 namespace transver {
@@ -28,7 +26,6 @@ namespace transver {
 /// objects as initialized.
 /// \p IsOpen means that other units may call any function.
 std::string findUntrackedUninitRead(clang::ASTContext &Context,
-
                                     bool IsOpen = false);
 
 } // namespace transver

@@ -58,26 +58,15 @@ public:
     }
     Addresses.visit(*S);
     Jumps |= isa<GotoStmt, IndirectGotoStmt>(S);
-    const Expr *Place = nullptr, *Other = nullptr;
-    if (const auto *Cast = dyn_cast<ImplicitCastExpr>(S)) {
-      if (Cast->getCastKind() == CK_LValueToRValue)
-        Place = Cast->getSubExpr();
-    } else if (const auto *B = dyn_cast<BinaryOperator>(S)) {
-      if (B->isAssignmentOp()) {
-        Place = B->getLHS();
-        Other = B->getRHS();
-      }
-    } else if (const auto *U = dyn_cast<UnaryOperator>(S)) {
-      if (U->isIncrementDecrementOp() || U->getOpcode() == UO_AddrOf)
-        Place = U->getSubExpr();
-    }
+    const auto *Cast = dyn_cast<ImplicitCastExpr>(S);
+    const Expr *Place = Cast && Cast->getCastKind() == CK_LValueToRValue
+                            ? Cast->getSubExpr()
+                            : assignedOrAddressedBy(S);
     llvm::SmallVector<const FieldDecl *, 2> Path;
-    if (Place && pathOf(Place, Path))
-      return visit(Other);
-    forEachChild(S, [this](const Stmt *Child) {
-      visit(Child);
-      return true;
-    });
+    if (!Place || !pathOf(Place, Path))
+      forAllChildren(S, [this](const Stmt *Child) { visit(Child); });
+    else if (const auto *Assignment = dyn_cast<BinaryOperator>(S))
+      visit(Assignment->getRHS());
   }
 };
 
@@ -231,15 +220,9 @@ ScalarInit::Effect ScalarInit::effectOf(const Edge &E) const {
       (Initializes ? Result.Initializes : Result.Clears).push_back(I);
     return Result;
   }
-  if (E.Op.K != Operation::Kind::Evaluate)
-    return Result;
-  if (const auto *B = dyn_cast<BinaryOperator>(E.Op.Node)) {
-    if (B->isAssignmentOp())
-      addInitialized(B->getLHS(), Result);
-  } else if (const auto *U = dyn_cast<UnaryOperator>(E.Op.Node)) {
-    if (U->isIncrementDecrementOp() || U->getOpcode() == UO_AddrOf)
-      addInitialized(U->getSubExpr(), Result);
-  }
+  if (E.Op.K == Operation::Kind::Evaluate)
+    if (const Expr *Place = assignedOrAddressedBy(E.Op.Node))
+      addInitialized(Place, Result);
   return Result;
 }
 

@@ -43,10 +43,10 @@ public:
   /// Return true if the variable or member with index \p Cell may be
   /// uninitialized, or may be initialized, just before the edge \p E.
   bool mayBeUninitialized(unsigned Cell, const Edge &E) const {
-    return isSet(uninitializedAt(E.From), Cell);
+    return isSet(2 * E.From, Cell);
   }
   bool mayBeInitialized(unsigned Cell, const Edge &E) const {
-    return isSet(initializedAt(E.From), Cell);
+    return isSet(2 * E.From + 1, Cell);
   }
 
   /// The cells that an edge initializes, and those that it makes uninitialized.
@@ -72,15 +72,8 @@ private:
   size_t Words = 0;                    ///< Words per set.
   static constexpr unsigned Bits = 64; ///< Bits per word.
   uint64_t *uninitializedAt(LocationId L) { return &Sets[2 * Words * L]; }
-  uint64_t *initializedAt(LocationId L) { return uninitializedAt(L) + Words; }
-  const uint64_t *uninitializedAt(LocationId L) const {
-    return &Sets[2 * Words * L];
-  }
-  const uint64_t *initializedAt(LocationId L) const {
-    return uninitializedAt(L) + Words;
-  }
-  static bool isSet(const uint64_t *Set, unsigned Cell) {
-    return Set[Cell / Bits] >> (Cell % Bits) & 1;
+  bool isSet(size_t Set, unsigned Cell) const {
+    return Sets[Set * Words + Cell / Bits] >> (Cell % Bits) & 1;
   }
   void propagate(const CFA &C);
 };

@@ -33,11 +33,7 @@ bool initializesUnionPartly(const Expr *Init) {
 /// `int x = f(&x)`. A list head, `{&head, &head}`, reads nothing.
 bool mayReadItself(const VarDecl &V) {
   bool Mentions = false, Reads = false;
-  for (std::vector<const Stmt *> Open = {V.getInit()}; !Open.empty();) {
-    const Stmt *S = Open.back();
-    Open.pop_back();
-    if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
-      continue;
+  forEachOutsideSizeof(V.getInit(), [&](const Stmt *S) {
     const auto *Ref = dyn_cast<DeclRefExpr>(S);
     const auto *Cast = dyn_cast<CastExpr>(S);
     const auto *Unary = dyn_cast<UnaryOperator>(S);
@@ -45,8 +41,7 @@ bool mayReadItself(const VarDecl &V) {
     Reads |= isa<CallExpr, CompoundAssignOperator, AtomicExpr, AsmStmt>(S) ||
              (Unary && Unary->isIncrementDecrementOp()) ||
              (Cast && Cast->getCastKind() == CK_LValueToRValue);
-    llvm::append_range(Open, S->children());
-  }
+  });
   return Mentions && Reads;
 }
 
@@ -137,10 +132,7 @@ private:
     Depth += IsBlock;
     if (isa<SwitchStmt>(S))
       Switches.push_back(Open);
-    forEachChild(S, [this](const Stmt *Child) {
-      visit(Child);
-      return true;
-    });
+    forAllChildren(S, [this](const Stmt *Child) { visit(Child); });
     if (isa<SwitchStmt>(S))
       Switches.pop_back();
     Depth -= IsBlock;

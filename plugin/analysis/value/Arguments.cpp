@@ -9,6 +9,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 
 using namespace clang;
@@ -16,29 +17,35 @@ using namespace clang;
 namespace transver {
 namespace {
 
-class CharacterWriteFinder : public Visitor {
+bool isCharPointer(QualType T) {
+  return T->isPointerType() && T->getPointeeType()->isCharType();
+}
+
+/// Returns true if characters may be written through a pointer of type \p T.
+bool isWritableBuffer(QualType T) {
+  return (T->isVoidPointerType() || isCharPointer(T)) &&
+         !T->getPointeeType().isConstQualified();
+}
+
+/// Returns the lvalue that \p S writes, unless it only stores a null terminator.
+const Expr *targetOfNonTerminator(const Stmt *S, const ASTContext &Context) {
+  const auto *B = dyn_cast<BinaryOperator>(S);
+  Expr::EvalResult Value;
+  return B && B->getOpcode() == BO_Assign &&
+                 B->getLHS()->getType()->isCharType() &&
+                 B->getRHS()->EvaluateAsInt(Value, Context) &&
+                 Value.Val.getInt() == 0
+             ? nullptr
+             : targetOf(S);
+}
+
+class CharacterWriteFinder : public UserCodeVisitor {
 public:
   explicit CharacterWriteFinder(const ASTContext &Context) : Context(Context) {}
 
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
-  }
   bool VisitStmt(Stmt *S) override {
-    Writes |= isa<AtomicExpr>(S);
-    return !Writes;
-  }
-  bool VisitBinaryOperator(BinaryOperator *E) override {
-    Expr::EvalResult Value;
-    const bool IsTerminator = E->getOpcode() == BO_Assign &&
-                              E->getRHS()->EvaluateAsInt(Value, Context) &&
-                              Value.Val.getInt() == 0;
-    Writes |= E->isAssignmentOp() && !IsTerminator &&
-              isIndirectCharacter(E->getLHS());
-    return !Writes;
-  }
-  bool VisitUnaryOperator(UnaryOperator *E) override {
-    Writes |=
-        E->isIncrementDecrementOp() && isIndirectCharacter(E->getSubExpr());
+    const Expr *Target = targetOfNonTerminator(S, Context);
+    Writes |= isa<AtomicExpr>(S) || (Target && isIndirectCharacter(Target));
     return !Writes;
   }
   bool VisitCastExpr(CastExpr *E) override {
@@ -82,8 +89,7 @@ public:
       else if (!Argument->getType()->isArrayType() &&
                !isa<IntegerLiteral>(Argument))
         Argument = nullptr;
-      Writes |= T->isPointerType() && !T->getPointeeType().isConstQualified() &&
-                (T->isVoidPointerType() || isCharPointer(T)) &&
+      Writes |= isWritableBuffer(T) &&
                 !(Argument && (isa<IntegerLiteral>(Argument) ||
                                namedVariable(Argument) || elementOf(Argument)));
     }
@@ -92,9 +98,6 @@ public:
   bool mayWrite() const { return Writes || EscapingCasts; }
 
 private:
-  static bool isCharPointer(QualType T) {
-    return T->isPointerType() && T->getPointeeType()->isCharType();
-  }
   /// Returns true if the lvalue \p E is a character that is accessed through a
   /// pointer.
   static bool isIndirectCharacter(const Expr *E) {
@@ -107,127 +110,65 @@ private:
   int EscapingCasts = 0;
 };
 
-class ArgumentUseCounter : public Visitor {
-public:
-  explicit ArgumentUseCounter(const FunctionDecl &Main)
-      : Argc(Main.getParamDecl(0)->getCanonicalDecl()),
-        Argv(Main.getParamDecl(1)->getCanonicalDecl()) {}
-
-  bool VisitDeclRefExpr(DeclRefExpr *E) override {
-    Named += namedVariable(E) == Argv;
-    return true;
-  }
-  bool VisitImplicitCastExpr(ImplicitCastExpr *E) override {
-    const auto *Element =
-        dyn_cast<ArraySubscriptExpr>(E->getSubExpr()->IgnoreParens());
-    Read += E->getCastKind() == CK_LValueToRValue && Element &&
-            namedVariable(Element->getBase()->IgnoreParenImpCasts()) == Argv;
-    return true;
-  }
-  bool VisitCallExpr(CallExpr *E) override {
-    // getopt() only permutes argv.
-    Read += isCallOf(E, Trait::ConsumesInputUnlessEOF) && E->getNumArgs() > 2 &&
-            namedVariable(E->getArg(1)->IgnoreParenImpCasts()) == Argv;
-    return true;
-  }
-  bool VisitBinaryOperator(BinaryOperator *E) override {
-    ChangesArgc |= E->isAssignmentOp() && namedVariable(E->getLHS()) == Argc;
-    return true;
-  }
-  bool VisitUnaryOperator(UnaryOperator *E) override {
-    ChangesArgc |=
-        (E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf) &&
-        namedVariable(E->getSubExpr()) == Argc;
-    return true;
-  }
-  bool onlyReads() const { return Named == Read && !ChangesArgc; }
-
-  const VarDecl *const Argc, *const Argv;
-
-private:
-  unsigned Named = 0, Read = 0;
-  bool ChangesArgc = false;
-};
-
-bool isCharPointer(QualType T) {
-  return T->isPointerType() && T->getPointeeType()->isCharType();
-}
-
-/// Uses points-to analysis to find writes to the given objects, other than of a
-/// null terminator.
-class ObjectWriteFinder : public Visitor {
-public:
-  ObjectWriteFinder(const ASTContext &Context, PointsTo &Pointers,
-                    const PointsTo::Objects &Strings)
-      : Context(Context), Pointers(Pointers), Strings(Strings) {}
-
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
-  }
-  bool VisitStmt(Stmt *S) override {
-    Writes |= isa<AtomicExpr, AsmStmt>(S);
-    return !Writes;
-  }
-  bool VisitBinaryOperator(BinaryOperator *E) override {
-    Expr::EvalResult Value;
-    if (E->isAssignmentOp() &&
-        !(E->getOpcode() == BO_Assign && E->getLHS()->getType()->isCharType() &&
-          E->getRHS()->EvaluateAsInt(Value, Context) &&
-          Value.Val.getInt() == 0))
-      addWrite(Pointers.places(E->getLHS()));
-    return !Writes;
-  }
-  bool VisitUnaryOperator(UnaryOperator *E) override {
-    if (E->isIncrementDecrementOp())
-      addWrite(Pointers.places(E->getSubExpr()));
-    return !Writes;
-  }
-  bool VisitCallExpr(CallExpr *E) override {
-    const FunctionDecl *F = E->getDirectCallee();
-    if (F && hasOwnBody(*F))
+/// Uses points-to analysis to tell whether \p S may write to \p Strings, other
+/// than a null terminator.
+bool mayWriteTo(const Stmt *S, const PointsTo::Objects &Strings,
+                PointsTo &Pointers, const ASTContext &Context) {
+  const auto Hits = [&](const PointsTo::Objects &Where) {
+    return Where.test(PointsTo::Unknown) || Where.intersects(Strings);
+  };
+  if (const Expr *Target = targetOfNonTerminator(S, Context))
+    return Hits(Pointers.places(Target));
+  const auto *E = dyn_cast<CallExpr>(S);
+  if (!E)
+    return isa<AtomicExpr, AsmStmt>(S);
+  // Ignore free(), whose misuse another check reports, and strtok(), which only
+  // writes terminators.
+  const FunctionDecl *F = E->getDirectCallee();
+  if (F && (hasOwnBody(*F) || externalOf(*F) == External::Frees ||
+            has(*F, Trait::SplitsString)))
+    return false;
+  for (unsigned I = 0; I < E->getNumArgs(); ++I) {
+    const QualType T = F && I < F->getNumParams()
+                           ? F->getParamDecl(I)->getType()
+                           : E->getArg(I)->getType();
+    // printf() only reads its variable arguments, unless the format has `%n`.
+    if (isWritableBuffer(T) &&
+        !(F && I >= F->getNumParams() && externalOf(*F) == External::Output &&
+          !printfMayWrite(*E)) &&
+        Hits(Pointers.targets(E->getArg(I))))
       return true;
-    if (F && (externalOf(*F) == External::Frees ||
-              // Ignore free(), whose misuse another check reports, and
-              // strtok(), which only writes terminators.
-              has(*F, Trait::SplitsString)))
-      return true;
-    for (unsigned I = 0; I < E->getNumArgs(); ++I) {
-      const QualType T = F && I < F->getNumParams()
-                             ? F->getParamDecl(I)->getType()
-                             : E->getArg(I)->getType();
-      // printf() only reads its variable arguments, unless the format has `%n`.
-      if (T->isPointerType() && !T->getPointeeType().isConstQualified() &&
-          (isCharPointer(T) || T->isVoidPointerType()) &&
-          !(F && I >= F->getNumParams() && externalOf(*F) == External::Output &&
-            !printfMayWrite(*E)))
-        addWrite(Pointers.targets(E->getArg(I)));
-    }
-    return !Writes;
   }
-  bool Writes = false;
-
-private:
-  void addWrite(const PointsTo::Objects &Where) {
-    Writes |= Where.test(PointsTo::Unknown) || Where.intersects(Strings);
-  }
-  const ASTContext &Context;
-  PointsTo &Pointers;
-  const PointsTo::Objects &Strings;
-};
-
-/// Returns the array in which the environment model stores the program's
-/// arguments, or null if the unit has no such model.
-const VarDecl *findModelArgv(ASTContext &Unit) {
-  const auto *V = lookupGlobal("__model_words", Unit).find_first<VarDecl>();
-  return V ? V->getCanonicalDecl() : nullptr;
+  return false;
 }
 
 } // namespace
 
 bool onlyReadsArguments(const FunctionDecl &Main) {
-  ArgumentUseCounter Reads(Main);
-  Reads.TraverseDecl(const_cast<FunctionDecl *>(&Main));
-  return Reads.onlyReads();
+  const VarDecl *Argc = Main.getParamDecl(0)->getCanonicalDecl(),
+                *Argv = Main.getParamDecl(1)->getCanonicalDecl();
+  const auto IsArgv = [&](const Expr *E) {
+    return namedVariable(E->IgnoreParenImpCasts()) == Argv;
+  };
+  unsigned Named = 0, Read = 0;
+  bool ChangesArgc = false;
+  forEachVisited(&Main, [&](const Stmt *S) {
+    if (const auto *Name = dyn_cast<DeclRefExpr>(S)) {
+      Named += IsArgv(Name);
+    } else if (const auto *Load = dyn_cast<ImplicitCastExpr>(S)) {
+      const auto *Element =
+          dyn_cast<ArraySubscriptExpr>(Load->getSubExpr()->IgnoreParens());
+      Read += Load->getCastKind() == CK_LValueToRValue && Element &&
+              IsArgv(Element->getBase());
+    } else if (const auto *Call = dyn_cast<CallExpr>(S)) {
+      // getopt() only permutes argv.
+      Read += isCallOf(Call, Trait::ConsumesInputUnlessEOF) &&
+              Call->getNumArgs() > 2 && IsArgv(Call->getArg(1));
+    } else if (const Expr *Written = assignedOrAddressedBy(S)) {
+      ChangesArgc |= namedVariable(Written) == Argc;
+    }
+  });
+  return Named == Read && !ChangesArgc;
 }
 
 bool preservesArgumentStrings(ASTContext &Unit) {
@@ -237,7 +178,8 @@ bool preservesArgumentStrings(ASTContext &Unit) {
     return true;
   // The program writes characters through pointers. Use points-to analysis to
   // check whether these writes can reach the strings of argv.
-  const VarDecl *Argv = findModelArgv(Unit);
+  // The environment model stores them in this array.
+  const auto *Argv = lookupGlobal("__model_words", Unit).find_first<VarDecl>();
   if (!Argv)
     return false;
   UnitCFAs All(Unit);
@@ -245,9 +187,10 @@ bool preservesArgumentStrings(ASTContext &Unit) {
   if (!All.HasMain || !Pointers.Problem.empty())
     return false;
   const PointsTo::Objects Held = Pointers.held(Pointers.objectOf(Argv));
-  ObjectWriteFinder Writer(Unit, Pointers, Held);
-  Writer.TraverseDecl(Unit.getTranslationUnitDecl());
-  return !Writer.Writes && !Held.test(PointsTo::Unknown);
+  return !Held.test(PointsTo::Unknown) &&
+         !anyInUserCode(Unit, [&](const Stmt *S) {
+           return mayWriteTo(S, Held, Pointers, Unit);
+         });
 }
 
 } // namespace transver

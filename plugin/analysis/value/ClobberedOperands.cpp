@@ -44,10 +44,8 @@ public:
     Modifications All;
     llvm::SmallVector<std::pair<const Stmt *, Modifications>, 4> Operands;
     IsInExpression += isa<StmtExpr>(S);
-    forEachChild(S, [&](const Stmt *Child) {
-      if (Child)
-        Operands.emplace_back(Child, visit(Child));
-      return true;
+    forAllChildren(S, [&](const Stmt *Child) {
+      Operands.emplace_back(Child, visit(Child));
     });
     IsInExpression -= isa<StmtExpr>(S);
     if (!isa<Expr>(S) && !IsInExpression)
@@ -63,11 +61,8 @@ public:
         mark(Operand, All);
       All.add(Modified);
     }
-    if (B && B->isAssignmentOp())
-      All.write(namedVariable(B->getLHS()));
-    else if (const auto *U = dyn_cast<UnaryOperator>(S);
-             U && (U->isIncrementDecrementOp() || U->getOpcode() == UO_AddrOf))
-      All.write(namedVariable(U->getSubExpr()));
+    if (const Expr *Written = assignedOrAddressedBy(S))
+      All.write(namedVariable(Written));
     else if (const auto *Call = dyn_cast<CallExpr>(S))
       addCall(*Call, All);
     else if (isa<AtomicExpr, AsmStmt>(S))
@@ -114,11 +109,7 @@ private:
                    : isa<DeclRefExpr>(E) && isChanged(namedVariable(E), By))
         Clobbered.insert(E);
     }
-    forEachChild(S, [&](const Stmt *Child) {
-      if (Child)
-        mark(Child, By);
-      return true;
-    });
+    forAllChildren(S, [&](const Stmt *Child) { mark(Child, By); });
   }
 
   const MemoryRules *Rules;

@@ -5,7 +5,6 @@
 #include "analysis/value/Arguments.h"
 #include "analysis/value/ClobberedOperands.h"
 #include "analysis/value/LoopCounters.h"
-#include "analysis/value/RecordValues.h"
 #include "analysis/value/SimpleTermination.h"
 #include "analysis/value/UnitScan.h"
 #include "support/Library.h"

@@ -93,6 +93,12 @@ private:
   dataflow::Solution<State> States;
 };
 
+/// Joins into \p Known the values, in the state \p S, of the variables and
+/// calls that are operands of \p E. \p InModel means that \p E belongs to a
+/// library model.
+void recordOperands(const Edge &E, const IntervalTransfer &Values,
+                    const ValueState &S, bool InModel, KnownValues &Known);
+
 /// Returns widening thresholds made from the constants in \p Functions.
 WideningThresholds
 thresholdsFor(llvm::ArrayRef<const clang::FunctionDecl *> Functions);

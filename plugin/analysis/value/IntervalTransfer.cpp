@@ -372,9 +372,8 @@ AbstractValue IntervalTransfer::valueOf(const Expr *E,
   if (const auto *I = dyn_cast<IntegerLiteral>(E)) {
     if (I->getValue().getActiveBits() > 64)
       return All;
-    return fitToType({(Wide)I->getValue().getZExtValue(),
-                      (Wide)I->getValue().getZExtValue()},
-                     T, Context);
+    const Wide Value = I->getValue().getZExtValue();
+    return fitToType({Value, Value}, T, Context);
   }
   if (const auto *Truth = dyn_cast<CXXBoolLiteralExpr>(E))
     return {Truth->getValue(), Truth->getValue()};

@@ -240,14 +240,13 @@ bool IntervalTransfer::applyToVariables(const Edge &E, ValueState &S) const {
   const Operation &Op = E.Op;
   switch (Op.K) {
   case Operation::Kind::Declare: {
-    const auto Found = Slots.find(Op.Var);
-    if (Found == Slots.end())
+    const int Slot = slotOf(Op.Var);
+    if (Slot < 0)
       return true;
     const Expr *Init = Op.Var->getInit();
-    S[Found->second] =
-        Init && !isa<InitListExpr>(Init)
-            ? fitToType(valueOf(Init, S), Op.Var->getType(), Context)
-            : rangeOf(Op.Var->getType());
+    S[Slot] = Init && !isa<InitListExpr>(Init)
+                  ? fitToType(valueOf(Init, S), Op.Var->getType(), Context)
+                  : rangeOf(Op.Var->getType());
     return true;
   }
   case Operation::Kind::Assume: {
@@ -270,17 +269,14 @@ bool IntervalTransfer::applyToVariables(const Edge &E, ValueState &S) const {
     for (const VarDecl *V : TrackedGlobals)
       if (mayChange(*Call, *V))
         S[Slots.lookup(V)] = Globals.Mutable.find(V)->second.Invariant;
-    const auto EndPointer = Slots.find(endPointerVariable(*Call));
-    if (EndPointer == Slots.end()) {
+    if (const int End = slotOf(endPointerVariable(*Call)); End >= 0)
+      S[End] = setsEndPointer(*Call, S) ? AbstractValue{1, AnyValue.High}
+                                        : rangeOf(End);
+    else
       for (const Expr *Argument : Call->arguments())
-        if (const auto Borrowed = Slots.find(addressedVariable(Argument));
-            Borrowed != Slots.end())
-          S[Borrowed->second] = rangeOf(Borrowed->second);
-      return true;
-    }
-    S[EndPointer->second] = setsEndPointer(*Call, S)
-                                ? AbstractValue{1, AnyValue.High}
-                                : rangeOf(EndPointer->second);
+        if (const int Borrowed = slotOf(addressedVariable(Argument));
+            Borrowed >= 0)
+          S[Borrowed] = rangeOf(Borrowed);
     return true;
   }
   case Operation::Kind::Evaluate:
@@ -294,8 +290,7 @@ bool IntervalTransfer::applyToVariables(const Edge &E, ValueState &S) const {
     return true;
   }
   if (const auto *B = dyn_cast<BinaryOperator>(Op.Node)) {
-    if (B->getOpcode() == BO_Div || B->getOpcode() == BO_Rem ||
-        B->getOpcode() == BO_DivAssign || B->getOpcode() == BO_RemAssign)
+    if (plainOpcode(*B) == BO_Div || plainOpcode(*B) == BO_Rem)
       if (B->getRHS()->getType()->isIntegerType() &&
           valueOf(B->getRHS(), S).Low == 0 &&
           !constrain(*this, B->getRHS(), {1, AnyValue.High}, S))
@@ -311,17 +306,15 @@ bool IntervalTransfer::applyToVariables(const Edge &E, ValueState &S) const {
       S[Slot] = addOffset(S[Slot], AnyValue, T->getPointeeType());
     } else {
       const QualType In = Compound->getComputationResultType();
-      S[Slot] = In->isIntegralOrEnumerationType() &&
-                        B->getRHS()->getType()->isIntegralOrEnumerationType()
-                    ? fitToType(evaluateBinary(
-                                    BinaryOperator::getOpForCompoundAssignment(
-                                        B->getOpcode()),
-                                    fitToType(S[Slot],
-                                              Compound->getComputationLHSType(),
-                                              Context),
-                                    valueOf(B->getRHS(), S), In, Context),
-                                T, Context)
-                    : rangeOf(T);
+      const AbstractValue Left =
+          fitToType(S[Slot], Compound->getComputationLHSType(), Context);
+      S[Slot] =
+          In->isIntegralOrEnumerationType() &&
+                  B->getRHS()->getType()->isIntegralOrEnumerationType()
+              ? fitToType(evaluateBinary(plainOpcode(*B), Left,
+                                         valueOf(B->getRHS(), S), In, Context),
+                          T, Context)
+              : rangeOf(T);
     }
     return true;
   }

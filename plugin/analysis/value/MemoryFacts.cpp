@@ -3,17 +3,13 @@
 
 #include "analysis/value/MemoryFacts.h"
 #include "analysis/effects/CallGraph.h"
-#include "analysis/value/Arguments.h"
-#include "analysis/value/IntervalTransfer.h"
-#include "support/Compat.h"
-#include "support/Formats.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
-#include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/Attr.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace clang;
 
@@ -106,12 +102,10 @@ public:
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     if (isModelCode(*F))
       return true;
-    const CallGraph::Node Outer = Caller;
+    llvm::SaveAndRestore<CallGraph::Node> Saved(Caller);
     if (F->doesThisDeclarationHaveABody())
       Caller = Graph.nodeOf(*F);
-    const bool Continues = Visitor::TraverseFunctionDecl(F);
-    Caller = Outer;
-    return Continues;
+    return Visitor::TraverseFunctionDecl(F);
   }
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();

@@ -1,7 +1,7 @@
 //===- RecordValues.cpp - Recording of operand values ---------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "analysis/value/RecordValues.h"
+#include "analysis/value/FunctionIntervals.h"
 #include "support/ast/Children.h"
 
 using namespace clang;
@@ -11,12 +11,10 @@ namespace transver {
 /// Returns true if \p E has a subtraction, which in `container_of` can turn a
 /// non-null pointer into null.
 static bool subtractsFromPointer(const Expr *E) {
-  bool Found = false;
-  forEachIn(E, [&](const Stmt *S) {
+  return anyIn(E, [](const Stmt *S) {
     const auto *B = dyn_cast<BinaryOperator>(S);
-    Found |= B && B->getOpcode() == BO_Sub && B->getType()->isPointerType();
+    return B && B->getOpcode() == BO_Sub && B->getType()->isPointerType();
   });
-  return Found;
 }
 
 /// Records the value of \p E if it is a tracked variable

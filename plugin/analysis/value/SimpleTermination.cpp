@@ -14,6 +14,7 @@
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 #include <optional>
 
 using namespace clang;
@@ -27,18 +28,6 @@ class LoopScanner : public Visitor {
 public:
   explicit LoopScanner(const SourceManager &SM) : SM(SM) {}
 
-  bool VisitBinaryOperator(BinaryOperator *E) override {
-    if (E->isAssignmentOp())
-      if (const VarDecl *V = namedVariable(E->getLHS()))
-        Writes.push_back({V, E});
-    return true;
-  }
-  bool VisitUnaryOperator(UnaryOperator *E) override {
-    if (const VarDecl *V = namedVariable(E->getSubExpr());
-        V && (E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf))
-      Writes.push_back({V, E->getOpcode() == UO_AddrOf ? nullptr : E});
-    return true;
-  }
   bool VisitVarDecl(VarDecl *V) override {
     Writes.push_back({V, nullptr});
     return true;
@@ -50,15 +39,17 @@ public:
   bool VisitLabelStmt(LabelStmt *S) override {
     return Labels.insert(S->getDecl()), true;
   }
-  bool VisitAsmStmt(AsmStmt *) override { return !(IsUnstructured = true); }
   bool VisitStmt(Stmt *S) override {
+    if (const Expr *Written = assignedOrAddressedBy(S))
+      if (const VarDecl *V = namedVariable(Written))
+        Writes.push_back({V, targetOf(S) ? cast<Expr>(S) : nullptr});
     // In the header of a nested loop, `continue` may belong to this loop.
     if (isa<StmtExpr>(S))
       forEachIn(S, [&](const Stmt *Each) {
         Continues |= isa<ContinueStmt>(Each);
         JumpsInExpression |= isa<GotoStmt, LabelStmt>(Each);
       });
-    return !(IsUnstructured |= isa<IndirectGotoStmt>(S));
+    return !(IsUnstructured |= isa<IndirectGotoStmt, AsmStmt>(S));
   }
   /// A backward jump may re-enter the loop.
   bool VisitGotoStmt(GotoStmt *S) override {
@@ -71,23 +62,20 @@ public:
   }
   // A `continue` in a nested loop does not affect this loop.
   bool VisitContinueStmt(ContinueStmt *) override {
-    Continues |= Depth == 0;
+    Continues |= !IsInNestedLoop;
     return true;
   }
   bool TraverseForStmt(ForStmt *S) override {
-    ++Depth;
-    const bool Continue = Visitor::TraverseForStmt(S);
-    return --Depth, Continue;
+    llvm::SaveAndRestore<bool> Saved(IsInNestedLoop, true);
+    return Visitor::TraverseForStmt(S);
   }
   bool TraverseWhileStmt(WhileStmt *S) override {
-    ++Depth;
-    const bool Continue = Visitor::TraverseWhileStmt(S);
-    return --Depth, Continue;
+    llvm::SaveAndRestore<bool> Saved(IsInNestedLoop, true);
+    return Visitor::TraverseWhileStmt(S);
   }
   bool TraverseDoStmt(DoStmt *S) override {
-    ++Depth;
-    const bool Continue = Visitor::TraverseDoStmt(S);
-    return --Depth, Continue;
+    llvm::SaveAndRestore<bool> Saved(IsInNestedLoop, true);
+    return Visitor::TraverseDoStmt(S);
   }
 
   /// Whether only the loop's own `goto` statements lead to its labels.
@@ -113,7 +101,7 @@ public:
 
 private:
   const SourceManager &SM;
-  unsigned Depth = 0;
+  bool IsInNestedLoop = false;
   llvm::DenseSet<const GotoStmt *> Jumps;
   bool JumpsInExpression = false;
 };
@@ -136,10 +124,14 @@ std::optional<LoopParts> partsOf(const Stmt &S) {
 
 class TerminationChecker {
 public:
-  TerminationChecker(ASTContext &Context, const KnownValues &Known,
-                     bool MayRereadInput, bool OnlyInput)
-      : Context(Context), Known(Known), MayRereadInput(MayRereadInput),
-        OnlyInput(OnlyInput) {}
+  TerminationChecker(ASTContext &Context, const KnownValues &Known)
+      : Context(Context), Known(Known) {}
+
+  /// Returns true if every iteration of \p L but the last consumes input.
+  bool consumesInput(const LoopParts &L) const {
+    const LoopScanner Read = read(L);
+    return !Read.IsUnstructured && takesInput(L.Condition, Read);
+  }
 
   /// Returns the reason why the loop \p L terminates. If none is found, the
   /// RankingFunction of the result is empty.
@@ -147,10 +139,8 @@ public:
     const LoopScanner Read = read(L);
     if (Read.IsUnstructured)
       return {};
-    if (L.Condition && !MayRereadInput && takesInput(L.Condition, Read))
+    if (!Known.MayRereadInput && takesInput(L.Condition, Read))
       return {"the remaining input"};
-    if (OnlyInput)
-      return {};
     const UnaryOperator *Guarded =
         L.Condition ? guardedStep(L.Condition) : nullptr;
     const auto [V, Dir] = findMonotonicVariable(L, Read, [&](const Expr *E) {
@@ -239,8 +229,7 @@ private:
     LoopScanner Read(Context.getSourceManager());
     for (const Stmt *Part : {static_cast<const Stmt *>(L.Condition),
                              static_cast<const Stmt *>(L.Increment), L.Body})
-      if (Part)
-        Read.TraverseStmt(const_cast<Stmt *>(Part));
+      Read.TraverseStmt(const_cast<Stmt *>(Part));
     Read.IsUnstructured = Read.IsUnstructured || !Read.hasOnlyInnerJumps();
     return Read;
   }
@@ -369,17 +358,6 @@ private:
     });
   }
 
-  static llvm::SmallVector<const Expr *, 4> conjunctsOf(const Expr *E) {
-    if (!E)
-      return {};
-    const auto *B = dyn_cast<BinaryOperator>(E->IgnoreParens());
-    if (!B || B->getOpcode() != BO_LAnd)
-      return {E};
-    auto All = conjunctsOf(B->getLHS());
-    All.append(conjunctsOf(B->getRHS()));
-    return All;
-  }
-
   /// Returns true if the pointer \p V cannot move in the direction \p Dir
   /// forever. That is so if each iteration dereferences it, since its object is
   /// finite, or if the condition compares it with a limit that does not recede.
@@ -407,7 +385,7 @@ private:
         return true;
     }
     return llvm::any_of(conjunctsOf(L.Condition), [&](const Expr *E) {
-      const auto *B = dyn_cast<BinaryOperator>(E->IgnoreParens());
+      const auto *B = dyn_cast<BinaryOperator>(E);
       if (!B || !B->isRelationalOp())
         return false;
       const Expr *Moving = B->getLHS(), *Limit = B->getRHS();
@@ -440,16 +418,19 @@ private:
   /// Returns the direction in which the write \p E moves its variable, or
   /// Unknown if it may wrap around.
   Monotonicity directionOf(const Expr *E) const {
-    const Expr *Target, *By = nullptr;
-    bool Adds = true;
+    const Expr *Target = targetOf(E)->IgnoreParens();
+    const Interval *Before = Known.find(Target);
+    if (!Before || !namedVariable(Target))
+      return Monotonicity::Unknown;
+    const APInt One(Interval::IntervalBits, 1);
+    Interval Amount = {One, One};
+    bool Adds;
     if (const auto *U = dyn_cast<UnaryOperator>(E)) {
-      Target = U->getSubExpr()->IgnoreParens();
       Adds = U->isIncrementOp();
     } else {
       const auto *B = cast<BinaryOperator>(E);
-      Target = B->getLHS()->IgnoreParens();
-      BinaryOperatorKind K = B->getOpcode();
-      By = B->getRHS();
+      BinaryOperatorKind K = plainOpcode(*B);
+      const Expr *By = B->getRHS();
       if (K == BO_Assign) { // Treat `n = n / 10` like `n /= 10`.
         const auto *R = dyn_cast<BinaryOperator>(By->IgnoreParenImpCasts());
         if (!R || namedVariable(R->getLHS()->IgnoreParenImpCasts()) !=
@@ -457,22 +438,16 @@ private:
           return Monotonicity::Unknown;
         K = R->getOpcode();
         By = R->getRHS();
-      } else {
-        K = BinaryOperator::getOpForCompoundAssignment(K);
       }
-      Interval Amount;
       if (!intervalOf(By, Context, Amount, &Known))
         return Monotonicity::Unknown;
-      const Interval *Before = Known.find(Target);
       if (K == BO_Div)
-        return Before && Amount.Low.sgt(1) &&
-                       (Before->Low.isNonNegative() ||
-                        By->getType()->isSignedIntegerType())
+        return Amount.Low.sgt(1) && (Before->Low.isNonNegative() ||
+                                     By->getType()->isSignedIntegerType())
                    ? Monotonicity::Shrinks
                    : Monotonicity::Unknown;
       if (K == BO_Shr)
-        return Before && Before->Low.isNonNegative() &&
-                       Amount.Low.isStrictlyPositive() &&
+        return Before->Low.isNonNegative() && Amount.Low.isStrictlyPositive() &&
                        Amount.High.slt(
                            std::max(Context.getIntWidth(Target->getType()),
                                     Context.getIntWidth(Context.IntTy)))
@@ -482,18 +457,11 @@ private:
         return Monotonicity::Unknown;
       Adds = K == BO_Add;
     }
-    const Interval *Before = Known.find(Target);
     const QualType T = Target->getType();
-    if (!Before || !namedVariable(Target))
-      return Monotonicity::Unknown;
     const Monotonicity Dir = Adds ? Monotonicity::Up : Monotonicity::Down;
     // For pointers, isBoundedPointer() excludes wrapping around.
     if (T->isPointerType())
       return Dir;
-    const APInt One(Interval::IntervalBits, 1);
-    Interval Amount = {One, One};
-    if (By && !intervalOf(By, Context, Amount, &Known))
-      return Monotonicity::Unknown;
     const bool Fits = Amount.High.isIntN(64) &&
                       MachineInt(T, Context)
                           .apply(Adds ? BO_Add : BO_Sub,
@@ -521,9 +489,11 @@ private:
             (B->getOpcode() == BO_NE && Limit.isPoint() && Limit.Low.isZero()));
   }
 
-  /// Returns true if the condition \p E holds only after a call in it has
-  /// consumed input.
+  /// Returns true if there is a condition \p E, and it holds only after a call
+  /// in it has consumed input.
   bool takesInput(const Expr *E, const LoopScanner &Loop) const {
+    if (!E)
+      return false;
     E = E->IgnoreParenImpCasts();
     const auto *B = dyn_cast<BinaryOperator>(E);
     // The loop continues only if both operands hold, so it suffices that one of
@@ -623,44 +593,38 @@ private:
 
   ASTContext &Context;
   const KnownValues &Known;
-  const bool MayRereadInput; ///< The input may be unbounded or read repeatedly.
-  /// Recognize only loops that terminate because they consume input.
-  const bool OnlyInput;
-};
-
-class TerminatingLoopFinder : public Visitor {
-public:
-  TerminatingLoopFinder(ASTContext &Context, const KnownValues &Known,
-                        bool MayRereadInput, bool OnlyInput)
-      : Checker(Context, Known, MayRereadInput, OnlyInput) {}
-  bool VisitStmt(Stmt *S) override {
-    if (const std::optional<LoopParts> Loop = partsOf(*S))
-      if (TerminationArgument Argument = Checker.findArgument(*Loop);
-          !Argument.RankingFunction.empty())
-        Found[S] = std::move(Argument);
-    return true;
-  }
-  TerminatingLoops Found;
-
-private:
-  const TerminationChecker Checker;
 };
 
 } // namespace
 
+llvm::SmallVector<const Expr *, 4> conjunctsOf(const Expr *E) {
+  if (!E)
+    return {};
+  const auto *B = dyn_cast<BinaryOperator>(E->IgnoreParens());
+  if (!B || B->getOpcode() != BO_LAnd)
+    return {E->IgnoreParens()};
+  auto All = conjunctsOf(B->getLHS());
+  All.append(conjunctsOf(B->getRHS()));
+  return All;
+}
+
 const VarDecl *counterOf(const Stmt &Loop, ASTContext &Context) {
   const std::optional<LoopParts> Parts = partsOf(Loop);
-  return Parts ? TerminationChecker(Context, KnownValues(), false, false)
-                     .counterOf(*Parts)
+  return Parts ? TerminationChecker(Context, KnownValues()).counterOf(*Parts)
                : nullptr;
 }
 
 TerminatingLoops findTerminatingLoops(ASTContext &Unit,
                                       const KnownValues &Known) {
-  TerminatingLoopFinder Find(Unit, Known, Known.MayRereadInput,
-                             /*OnlyInput=*/false);
-  Find.TraverseDecl(Unit.getTranslationUnitDecl());
-  return std::move(Find.Found);
+  const TerminationChecker Checker(Unit, Known);
+  TerminatingLoops Found;
+  forEachVisited(Unit.getTranslationUnitDecl(), [&](const Stmt *S) {
+    if (const std::optional<LoopParts> Loop = partsOf(*S))
+      if (TerminationArgument Argument = Checker.findArgument(*Loop);
+          !Argument.RankingFunction.empty())
+        Found[S] = std::move(Argument);
+  });
+  return Found;
 }
 
 std::vector<reported::Loop>
@@ -685,11 +649,14 @@ exportLoopInvariants(const ASTContext &Unit, const KnownValues &Known,
 llvm::DenseSet<const Stmt *> loopsTakingInput(const Stmt &Body,
                                               ASTContext &Context,
                                               const KnownValues &Known) {
-  TerminatingLoopFinder Find(Context, Known, /*MayRereadInput=*/false,
-                             /*OnlyInput=*/true);
-  Find.TraverseStmt(const_cast<Stmt *>(&Body));
-  const auto Loops = llvm::make_first_range(Find.Found);
-  return {Loops.begin(), Loops.end()};
+  const TerminationChecker Checker(Context, Known);
+  llvm::DenseSet<const Stmt *> Found;
+  forEachVisited(&Body, [&](const Stmt *S) {
+    if (const std::optional<LoopParts> Loop = partsOf(*S);
+        Loop && Checker.consumesInput(*Loop))
+      Found.insert(S);
+  });
+  return Found;
 }
 
 } // namespace transver

@@ -59,6 +59,10 @@ exportLoopInvariants(const clang::ASTContext &Unit, const KnownValues &Known,
 const clang::VarDecl *counterOf(const clang::Stmt &Loop,
                                 clang::ASTContext &Context);
 
+/// Returns the operands of the `&&` operators of the condition \p E, which may be
+/// null, without parentheses.
+llvm::SmallVector<const clang::Expr *, 4> conjunctsOf(const clang::Expr *E);
+
 /// Returns the loops in \p Body that consume input in every iteration but the
 /// last. \p Known holds the intervals of the variables in \p Body.
 llvm::DenseSet<const clang::Stmt *> loopsTakingInput(const clang::Stmt &Body,

@@ -21,8 +21,8 @@ public:
     // arguments of a variadic function.
     Size.Lower = Context.getTypeSizeInChars(Context.VoidPtrTy).getQuantity();
     Size.Upper = F.isVariadic() ? 320 : 64;
-    forEachIn(F.getBody(), [&](const Stmt *S) {
-      HasLoop |= isa<WhileStmt, DoStmt, ForStmt, LabelStmt>(S);
+    HasLoop = anyIn(F.getBody(), [](const Stmt *S) {
+      return isa<WhileStmt, DoStmt, ForStmt, LabelStmt>(S);
     });
     for (const ParmVarDecl *P : F.parameters())
       add(sizeOf(P->getType()) + Slot, P->getLocation());

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/value/WrappingBounds.h"
+#include "analysis/value/SimpleTermination.h"
 #include "support/ast/Children.h"
 #include "clang/AST/ASTContext.h"
 
@@ -11,14 +12,6 @@ namespace transver {
 namespace {
 
 constexpr unsigned MinBits = 32;
-
-void addConjuncts(const Expr *E, SmallVectorImpl<const Expr *> &To) {
-  const auto *B = dyn_cast<BinaryOperator>(E->IgnoreParens());
-  if (!B || B->getOpcode() != BO_LAnd)
-    return To.push_back(E->IgnoreParens());
-  addConjuncts(B->getLHS(), To);
-  addConjuncts(B->getRHS(), To);
-}
 
 /// Returns the side of the comparison \p B that it requires to be the greater.
 const Expr *greaterSide(const BinaryOperator &B) {
@@ -61,9 +54,8 @@ public:
       return nullptr;
     const size_t Outer = Enclosing.size();
     const Expr *Found = nullptr;
-    if (isa<WhileStmt, DoStmt, ForStmt>(S) && controllingExpression(S)) {
-      SmallVector<const Expr *, 2> Tests;
-      addConjuncts(controllingExpression(S), Tests);
+    if (isa<WhileStmt, DoStmt, ForStmt>(S)) {
+      const auto Tests = conjunctsOf(controllingExpression(S));
       Found = findIn(Tests);
       if (!isa<DoStmt>(S))
         llvm::append_range(Enclosing, Tests);
