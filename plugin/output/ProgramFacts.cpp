@@ -82,12 +82,10 @@ bool bypassesDeclaration(const Stmt *Body) {
            Case = Case->getNextSwitchCase())
         Jumps.emplace_back(S, Case);
     SmallVector<unsigned, 4> Begins;
-    forEachChild(S, [&](const Stmt *Child) {
-      if (S != Body && isa_and_nonnull<DeclStmt>(Child))
+    forAllChildren(S, [&](const Stmt *Child) {
+      if (S != Body && isa<DeclStmt>(Child))
         Begins.push_back(++Count);
-      if (Child)
-        Self(Self, Child);
-      return true;
+      Self(Self, Child);
     });
     for (const unsigned Begin : Begins)
       Scopes.emplace_back(Begin, Count);
@@ -313,23 +311,6 @@ struct UnitFeatureCollector : Visitor {
   reported::ProgramFacts &Facts;
 };
 
-/// Reads the line markers with which stubs and the harness annotate statements.
-struct MarkerCollector : Visitor {
-  MarkerCollector(ASTContext &Context, reported::LinkedCode &Linked)
-      : Context(Context), Linked(Linked) {}
-
-  bool VisitStmt(Stmt *S) override {
-    StringRef Marker = modelMarkerAt(Context, S->getBeginLoc());
-    if (Marker.consume_front("+"))
-      appendUnique(Linked.PointerStubs, Marker);
-    else if (Marker.consume_front("!"))
-      appendUnique(Linked.HarnessLimits, Marker);
-    return true;
-  }
-  ASTContext &Context;
-  reported::LinkedCode &Linked;
-};
-
 } // namespace
 
 reported::ProgramFacts combineFacts(const reported::ProgramFacts &Input,
@@ -432,7 +413,14 @@ reported::LinkedCode collectLinkedCode(ASTContext &Context) {
       });
   if (!Linked.HasModels)
     return Linked;
-  MarkerCollector Markers(Context, Linked);
+  // Stubs and the harness annotate statements with line markers.
+  const auto ReadMarker = [&](const Stmt *S) {
+    StringRef Marker = modelMarkerAt(Context, S->getBeginLoc());
+    if (Marker.consume_front("+"))
+      appendUnique(Linked.PointerStubs, Marker);
+    else if (Marker.consume_front("!"))
+      appendUnique(Linked.HarnessLimits, Marker);
+  };
   for (Decl *D : findReachableDecls(Context)) {
     StringRef Marker = modelMarkerAt(Context, D->getLocation());
     if (Marker.empty() || !isa<FunctionDecl>(D))
@@ -440,7 +428,7 @@ reported::LinkedCode collectLinkedCode(ASTContext &Context) {
     // `=f()` marks a wrapper that lets the allocation function f fail.
     if (Marker.consume_back(StubSuffix) && !compat::startsWith(Marker, "="))
       appendUnique(Linked.Stubs, Marker);
-    Markers.TraverseDecl(D);
+    forEachVisited(D, ReadMarker);
   }
   return Linked;
 }

@@ -11,7 +11,6 @@
 #include "support/source/CBMCDialect.h"
 #include "support/source/LineMarkers.h"
 #include "support/source/Printer.h"
-#include "clang/AST/ASTConsumer.h"
 
 using namespace clang;
 
@@ -90,69 +89,53 @@ struct LoweringState {
   std::vector<Unlowered> Left;
 };
 
-/// Records the tokens of the translation unit while it is parsed, runs lowering
-/// passes on the AST until one changes it, and prints the rewritten source.
-class PassConsumer : public ASTConsumer {
-public:
-  PassConsumer(CompilerInstance &CI, const Options &Opts, PrintOptions Print,
-               std::string &Text, LoweringState &State)
-      : CI(CI), Opts(Opts), Print(std::move(Print)), Text(Text), State(State),
-        Tokens(TokenBuffer::attach(CI.getPreprocessor())) {
-    if (Opts.IsStandalone)
-      acceptCBMCDialect(CI, *Tokens);
-  }
+/// Appends the edited \p Unit to \p Text.
+void printLowered(const LoweredUnit &Unit, PrintOptions Print,
+                  std::string &Text) {
+  for (const Code &Line : Unit.Prologue)
+    Print.Prologue.push_back(Line.str());
+  for (const Code &Line : Unit.Epilogue)
+    Print.Epilogue.push_back(Line.str());
+  if (!Print.Offsets)
+    return printUnit(Text, Unit.Tokens, Unit.Edits, Print);
+  std::vector<size_t> Own, &Earlier = *std::exchange(Print.Offsets, &Own);
+  printUnit(Text, Unit.Tokens, Unit.Edits, Print);
+  Own.push_back(NotPrinted);
+  const SourceManager &SM = Unit.Context.getSourceManager();
+  for (size_t &Offset : Earlier)
+    if (Offset != NotPrinted)
+      Offset = Own[Unit.Tokens.indexOf(
+          SM.getComposedLoc(SM.getMainFileID(), Offset))];
+}
 
-  void HandleTranslationUnit(ASTContext &Context) override {
-    DiagnosticsEngine &Diags = CI.getDiagnostics();
-    if (Diags.hasErrorOccurred() || Diags.hasUncompilableErrorOccurred())
-      return;
-    Tokens->finish();
-    dropTemporaries(Context);
-    const HostedScope Hosted(Context);
-    while (!Diags.hasErrorOccurred()) {
-      State.Remaining = State.Remaining.drop_while(
-          [&](const Step &S) { return S.For && !(S.For & Opts.Avoids); });
-      const Pass Run = State.Remaining.front().Run;
-      EditSet Edits;
-      LoweredUnit Unit{Context, *Tokens, Opts, Edits, State.Repetition};
-      Run(Unit);
-      if (!Unit.Again || ++State.Repetition == MaxRepetitions) {
-        llvm::append_range(State.Left, Unit.Left);
-        State.Remaining = State.Remaining.drop_front();
-        State.Repetition = 0;
-      }
-      Print.LineMarkers = Opts.LineMarkers || Run != writePrimitives;
-      if (State.Remaining.empty() || !Unit.Edits.empty() ||
-          !Unit.Prologue.empty() || !Unit.Epilogue.empty())
-        return print(Unit);
+/// Runs lowering passes on a parsed unit until one changes it, and prints the
+/// rewritten source to \p Text.
+void runPasses(ASTContext &Context, TokenBuffer &Tokens, const Options &Opts,
+               LoweringState &State, PrintOptions Print, std::string &Text) {
+  const DiagnosticsEngine &Diags = Context.getDiagnostics();
+  if (Diags.hasErrorOccurred() || Diags.hasUncompilableErrorOccurred())
+    return;
+  Tokens.finish();
+  dropTemporaries(Context);
+  const HostedScope Hosted(Context);
+  while (!Diags.hasErrorOccurred()) {
+    State.Remaining = State.Remaining.drop_while(
+        [&](const Step &S) { return S.For && !(S.For & Opts.Avoids); });
+    const Pass Run = State.Remaining.front().Run;
+    EditSet Edits;
+    LoweredUnit Unit{Context, Tokens, Opts, Edits, State.Repetition};
+    Run(Unit);
+    if (!Unit.Again || ++State.Repetition == MaxRepetitions) {
+      llvm::append_range(State.Left, Unit.Left);
+      State.Remaining = State.Remaining.drop_front();
+      State.Repetition = 0;
     }
+    Print.LineMarkers = Opts.LineMarkers || Run != writePrimitives;
+    if (State.Remaining.empty() || !Edits.empty() || !Unit.Prologue.empty() ||
+        !Unit.Epilogue.empty())
+      return printLowered(Unit, std::move(Print), Text);
   }
-
-private:
-  void print(const LoweredUnit &Unit) {
-    for (const Code &Line : Unit.Prologue)
-      Print.Prologue.push_back(Line.str());
-    for (const Code &Line : Unit.Epilogue)
-      Print.Epilogue.push_back(Line.str());
-    if (!Print.Offsets)
-      return printUnit(Text, *Tokens, Unit.Edits, Print);
-    std::vector<size_t> Own, &Earlier = *std::exchange(Print.Offsets, &Own);
-    printUnit(Text, *Tokens, Unit.Edits, Print);
-    Own.push_back(NotPrinted);
-    const SourceManager &SM = CI.getSourceManager();
-    for (size_t &Offset : Earlier)
-      if (Offset != NotPrinted)
-        Offset =
-            Own[Tokens->indexOf(SM.getComposedLoc(SM.getMainFileID(), Offset))];
-  }
-
-  CompilerInstance &CI;
-  const Options &Opts;
-  PrintOptions Print;
-  std::string &Text;
-  LoweringState &State;
-  std::unique_ptr<TokenBuffer> Tokens;
-};
+}
 
 } // namespace
 
@@ -179,13 +162,16 @@ bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
     Print.Prologue = undefinitionsOf(Text);
     Print.Offsets = Offsets;
     std::string New;
-    if (!parseText(
-            CI, Text, Name,
-            [&](CompilerInstance &Nested) {
-              return std::make_unique<PassConsumer>(
-                  Nested, Opts, std::move(Print), New, State);
-            },
-            &Listener))
+    std::unique_ptr<TokenBuffer> Tokens;
+    const auto CreateConsumer = [&](CompilerInstance &Nested) {
+      Tokens = TokenBuffer::attach(Nested.getPreprocessor());
+      if (Opts.IsStandalone)
+        acceptCBMCDialect(Nested, *Tokens);
+      return afterParsing([&](ASTContext &Context) {
+        runPasses(Context, *Tokens, Opts, State, Print, New);
+      });
+    };
+    if (!parseText(CI, Text, Name, CreateConsumer, &Listener))
       return false;
     Text = std::move(New);
   }

@@ -25,91 +25,35 @@ std::string substituteParameters(StringRef Expression,
   return Text + Expression.str();
 }
 
-class RequirementChecker : public Visitor {
-public:
-  RequirementChecker(const ASTContext &Context, const TokenBuffer &Tokens,
-                     ArrayRef<Requirement> All, ModelDeclarations &Before,
-                     Replacements &Edits)
-      : Context(Context), Tokens(Tokens), All(All), Before(Before),
-        Edits(Edits) {}
-
-  bool VisitCallExpr(CallExpr *E) override {
-    const FunctionDecl *F = E->getDirectCallee();
-    if (!F || !F->getIdentifier())
-      return true;
-    std::vector<std::string> Names;
-    for (unsigned I = 0; I < F->getNumParams() && I < E->getNumArgs(); ++I)
-      Names.push_back("__argument_" + std::to_string(Edits.size()) + "_" +
-                      std::to_string(I));
-    Codes Checks, Copies, Passed;
-    for (const Requirement &R : All) {
-      if (R.Function != F->getName())
-        continue;
-      if (R.Kind == Requirement::Other || !F->hasPrototype())
-        Unchecked = &R;
-      else
-        Checks.push_back(c::statements(
-            "if ($0 && ($1)) { $2; __VERIFIER_assume(0); } ", Before.choice(),
-            substituteParameters(R.Guard, Names), check(R, Names)));
-    }
-    if (Checks.empty())
-      return true;
-    Before.add("extern void __VERIFIER_assume(int);");
-    for (unsigned I = 0; I < E->getNumArgs(); ++I) {
-      const Code Text =
-          c::tokens(Tokens.rangeOf(E->getArg(I)->getSourceRange()));
-      Passed.push_back(I < Names.size() ? Code(Names[I]) : Text);
-      if (I < Names.size())
-        Copies.push_back(c::statements(
-            "$0 = $1; ",
-            declare(F->getParamDecl(I)->getType(), Names[I], Context), Text));
-    }
-    Edits.emplace_back(
-        Tokens.rangeOf(E->getSourceRange()),
-        c::quote(
-            "({ $0$1$2; })", c::paste(Copies), c::paste(Checks),
-            c::call(c::tokens(Tokens.rangeOf(E->getCallee()->getSourceRange())),
-                    Passed)));
-    return true;
+/// Returns the statement that checks \p R for the arguments \p Names.
+Code checkOf(const Requirement &R, ArrayRef<std::string> Names,
+             ModelDeclarations &Before) {
+  const std::string Value = substituteParameters(R.Value, Names),
+                    Pointer = substituteParameters(R.Pointer, Names);
+  switch (R.Kind) {
+  case Requirement::Holds:
+    Before.add("extern void __assert_fail(const char *, const char *, "
+               "unsigned int, const char *) __attribute__((noreturn));");
+    return c::quote("if (!($0)) __assert_fail($1, \"\", 0, \"\")", Value,
+                    c::literal(R.Function + "() needs " + R.Text));
+  case Requirement::String:
+    return c::quote(
+        "for (const char *__next = (const char *)($0); *__next;) ++__next",
+        Pointer);
+  case Requirement::Block:
+    Before.add("extern void free(void *);");
+    return c::quote("free((void *)($0))", Pointer);
+  default:
+    return c::quote(R.IsBefore ? "if (($0) > 0) { char __byte = ((const char "
+                                 "*)($1))[-(long)(($0) * $2)]; }"
+                               : "if (($0) > 0) { char __byte = ((const char "
+                                 "*)($1))[($0) * $2 - 1]; }",
+                    Value, Pointer,
+                    R.Kind == Requirement::Bytes
+                        ? Code("1")
+                        : c::quote("sizeof *($0)", Pointer));
   }
-
-  const Requirement *Unchecked = nullptr;
-
-private:
-  Code check(const Requirement &R, ArrayRef<std::string> Names) {
-    const std::string Value = substituteParameters(R.Value, Names),
-                      Pointer = substituteParameters(R.Pointer, Names);
-    switch (R.Kind) {
-    case Requirement::Holds:
-      Before.add("extern void __assert_fail(const char *, const char *, "
-                 "unsigned int, const char *) __attribute__((noreturn));");
-      return c::quote("if (!($0)) __assert_fail($1, \"\", 0, \"\")", Value,
-                      c::literal(R.Function + "() needs " + R.Text));
-    case Requirement::String:
-      return c::quote(
-          "for (const char *__next = (const char *)($0); *__next;) ++__next",
-          Pointer);
-    case Requirement::Block:
-      Before.add("extern void free(void *);");
-      return c::quote("free((void *)($0))", Pointer);
-    default:
-      return c::quote(R.IsBefore ? "if (($0) > 0) { char __byte = ((const char "
-                                   "*)($1))[-(long)(($0) * $2)]; }"
-                                 : "if (($0) > 0) { char __byte = ((const char "
-                                   "*)($1))[($0) * $2 - 1]; }",
-                      Value, Pointer,
-                      R.Kind == Requirement::Bytes
-                          ? Code("1")
-                          : c::quote("sizeof *($0)", Pointer));
-    }
-  }
-
-  const ASTContext &Context;
-  const TokenBuffer &Tokens;
-  const ArrayRef<Requirement> All;
-  ModelDeclarations &Before;
-  Replacements &Edits;
-};
+}
 
 } // namespace
 
@@ -204,10 +148,50 @@ const Requirement *checkRequirements(const FunctionDecl &Entry,
                                      ArrayRef<Requirement> All,
                                      ModelDeclarations &Before,
                                      Replacements &Edits) {
-  RequirementChecker Checker(Entry.getASTContext(), Tokens, All, Before, Edits);
+  const Requirement *Unchecked = nullptr;
+  const auto TokensOf = [&](const Expr *E) {
+    return c::tokens(Tokens.rangeOf(E->getSourceRange()));
+  };
+  const auto CheckCall = [&](const Stmt *S) {
+    const auto *E = dyn_cast<CallExpr>(S);
+    const FunctionDecl *F = E ? E->getDirectCallee() : nullptr;
+    if (!F || !F->getIdentifier())
+      return;
+    std::vector<std::string> Names;
+    for (unsigned I = 0; I < F->getNumParams() && I < E->getNumArgs(); ++I)
+      Names.push_back("__argument_" + std::to_string(Edits.size()) + "_" +
+                      std::to_string(I));
+    Codes Checks, Copies, Passed;
+    for (const Requirement &R : All) {
+      if (R.Function != F->getName())
+        continue;
+      if (R.Kind == Requirement::Other || !F->hasPrototype())
+        Unchecked = &R;
+      else
+        Checks.push_back(c::statements(
+            "if ($0 && ($1)) { $2; __VERIFIER_assume(0); } ", Before.choice(),
+            substituteParameters(R.Guard, Names), checkOf(R, Names, Before)));
+    }
+    if (Checks.empty())
+      return;
+    Before.add("extern void __VERIFIER_assume(int);");
+    for (unsigned I = 0; I < E->getNumArgs(); ++I) {
+      const Code Text = TokensOf(E->getArg(I));
+      Passed.push_back(I < Names.size() ? Code(Names[I]) : Text);
+      if (I < Names.size())
+        Copies.push_back(c::statements("$0 = $1; ",
+                                       declare(F->getParamDecl(I)->getType(),
+                                               Names[I], F->getASTContext()),
+                                       Text));
+    }
+    Edits.emplace_back(Tokens.rangeOf(E->getSourceRange()),
+                       c::quote("({ $0$1$2; })", c::paste(Copies),
+                                c::paste(Checks),
+                                c::call(TokensOf(E->getCallee()), Passed)));
+  };
   for (const Decl *D : reachedFrom(Entry))
-    Checker.TraverseStmt(D->getBody());
-  return Checker.Unchecked;
+    forEachVisited(D->getBody(), CheckCall);
+  return Unchecked;
 }
 
 } // namespace transver

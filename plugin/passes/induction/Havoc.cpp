@@ -167,19 +167,10 @@ void HavocRewriter::place(const Expr *E) {
 }
 
 static const char *checkedBuiltin(BinaryOperatorKind K) {
-  switch (K) {
-  case BO_Add:
-  case BO_AddAssign:
-    return "__builtin_add_overflow";
-  case BO_Sub:
-  case BO_SubAssign:
-    return "__builtin_sub_overflow";
-  case BO_Mul:
-  case BO_MulAssign:
-    return "__builtin_mul_overflow";
-  default:
-    return nullptr;
-  }
+  return K == BO_Add   ? "__builtin_add_overflow"
+         : K == BO_Sub ? "__builtin_sub_overflow"
+         : K == BO_Mul ? "__builtin_mul_overflow"
+                       : nullptr;
 }
 
 Code HavocRewriter::checked(const char *Builtin, QualType T, const Code &Left,
@@ -237,7 +228,7 @@ void HavocRewriter::assignment(const BinaryOperator *B) {
   place(Left);
   value(Right);
   const auto *C = dyn_cast<CompoundAssignOperator>(B);
-  const char *Builtin = C ? checkedBuiltin(B->getOpcode()) : nullptr;
+  const char *Builtin = C ? checkedBuiltin(plainOpcode(*B)) : nullptr;
   if (!Builtin || !detectsOverflow() ||
       !C->getComputationResultType()->isSignedIntegerType())
     return;

@@ -424,18 +424,16 @@ void Terms::Finder::addCompared(const Stmt *S, bool IsOwn) {
 }
 
 void Terms::Finder::addRead(const Stmt *S) {
-  if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
-    return;
-  if (const auto *Load = dyn_cast<ImplicitCastExpr>(S);
-      Load && Load->getCastKind() == CK_LValueToRValue &&
-      Load->getType()->isIntegerType() && !elementIn(Load)) {
+  forEachOutsideSizeof(S, [&](const Stmt *Each) {
+    const auto *Load = dyn_cast<ImplicitCastExpr>(Each);
+    if (!Load || Load->getCastKind() != CK_LValueToRValue ||
+        !Load->getType()->isIntegerType() || elementIn(Load))
+      return;
     const VarDecl *V = variableOf(Load->getSubExpr());
     V = V ? V : LoopModSet::pointerOfCell(Load->getSubExpr());
     if (V && All.Relevant.count(V->getCanonicalDecl()))
       addSide(Load);
-  }
-  for (const Stmt *Child : S->children())
-    addRead(Child);
+  });
 }
 
 void Terms::addAtHead(const Region &R, CutPoint &P) const {

@@ -14,6 +14,7 @@
 #include "shared/ModelLimits.h"
 #include "support/Compat.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 
 using namespace clang;
@@ -117,14 +118,12 @@ Code TrapChecker::harmless(const Expr *E) {
   const auto *B = dyn_cast<BinaryOperator>(E);
   if (!B)
     return isa<VAArgExpr>(E) ? never() : Code();
-  BinaryOperatorKind K = B->getOpcode();
+  const BinaryOperatorKind K = plainOpcode(*B);
   Code Access = K == BO_Assign        ? harmlessAccess(B->getLHS())
                 : B->isAssignmentOp() ? Updates(B->getLHS())
                                       : Code();
   if (!Access.empty() && B->getRHS()->HasSideEffects(Context))
     return never();
-  if (B->isCompoundAssignmentOp())
-    K = BinaryOperator::getOpForCompoundAssignment(K);
   const bool Divides =
       (K == BO_Div || K == BO_Rem) && B->getRHS()->getType()->isIntegerType();
   if (!Divides && !BinaryOperator::isShiftOp(K))

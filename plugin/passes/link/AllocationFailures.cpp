@@ -291,41 +291,32 @@ void injectReallocFailures(RewrittenUnit &Unit) {
 
 void injectAllocationFailures(RewrittenUnit &Unit,
                               llvm::function_ref<bool(StringRef)> GetsBody) {
-  struct Finder : Visitor {
-    llvm::function_ref<bool(StringRef)> GetsBody;
-    llvm::MapVector<const Expr *, AllocatorUse> Uses;
-
-    const FunctionDecl *allocatorNamedBy(const Expr *E) const {
-      const auto *Name = dyn_cast<DeclRefExpr>(E);
-      const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
-      return F && F->getIdentifier() && !F->hasBody() &&
-                     F->getReturnType()->isPointerType() &&
-                     (externalOf(*F) == External::Allocates ||
-                      externalOf(*F) == External::Resizes) &&
-                     !GetsBody(F->getName()) && !isUserSpecified(F->getName())
-                 ? F
-                 : nullptr;
+  const auto AllocatorNamedBy = [&](const Stmt *S) {
+    const auto *Name = dyn_cast<DeclRefExpr>(S);
+    const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+    return F && F->getIdentifier() && !F->hasBody() &&
+                   F->getReturnType()->isPointerType() &&
+                   (externalOf(*F) == External::Allocates ||
+                    externalOf(*F) == External::Resizes) &&
+                   !GetsBody(F->getName()) && !isUserSpecified(F->getName())
+               ? F
+               : nullptr;
+  };
+  llvm::MapVector<const Stmt *, AllocatorUse> Uses;
+  forEachVisited(Unit.Context.getTranslationUnitDecl(), [&](const Stmt *S) {
+    if (const auto *Call = dyn_cast<CallExpr>(S)) {
+      if (const Expr *Name = Call->getCallee()->IgnoreParenImpCasts();
+          AllocatorNamedBy(Name))
+        Uses.insert({Name, useIn(*Call)});
+    } else if (const FunctionDecl *F = AllocatorNamedBy(S)) {
+      AllocatorUse Use = {cast<DeclRefExpr>(S), {}, /*IsCall=*/false};
+      for (const ParmVarDecl *Parameter : F->parameters())
+        Use.Arguments.push_back(Parameter->getType());
+      Uses.insert({S, Use});
     }
-    bool VisitCallExpr(CallExpr *E) override {
-      if (const Expr *Name = E->getCallee()->IgnoreParenImpCasts();
-          allocatorNamedBy(Name))
-        Uses.insert({Name, useIn(*E)});
-      return true;
-    }
-    bool VisitDeclRefExpr(DeclRefExpr *E) override {
-      if (const FunctionDecl *F = allocatorNamedBy(E)) {
-        AllocatorUse Use = {E, {}, /*IsCall=*/false};
-        for (const ParmVarDecl *Parameter : F->parameters())
-          Use.Arguments.push_back(Parameter->getType());
-        Uses.insert({E, Use});
-      }
-      return true;
-    }
-  } Find;
-  Find.GetsBody = GetsBody;
-  Find.TraverseDecl(Unit.Context.getTranslationUnitDecl());
+  });
   emitFailingWrappers(
-      Unit, llvm::to_vector<8>(llvm::make_second_range(Find.Uses)),
+      Unit, llvm::to_vector<8>(llvm::make_second_range(Uses)),
       "extern void __model_runs_out(void); __model_runs_out();");
 }
 

@@ -17,48 +17,34 @@
 using namespace clang;
 
 namespace transver {
-namespace {
 
-class BuiltinAliasFinder : public Visitor {
-public:
-  explicit BuiltinAliasFinder(RewrittenUnit &Unit) : Unit(Unit) {}
-
-  bool VisitCallExpr(CallExpr *Call) override {
-    const FunctionDecl *F = Call->getDirectCallee();
+void redirectBuiltinAliases(RewrittenUnit &Unit) {
+  ASTContext &Context = Unit.Context;
+  llvm::StringSet<> Declared;
+  forEachVisited(Context.getTranslationUnitDecl(), [&](const Stmt *S) {
+    const auto *Call = dyn_cast<CallExpr>(S);
+    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
     const unsigned Id = F ? F->getBuiltinID() : 0;
     // A constant call may be used where C requires a constant expression.
     if (!Id || !Context.BuiltinInfo.isLibFunction(Id) ||
         Context.BuiltinInfo.hasCustomTypechecking(Id) ||
         Call->isEvaluatable(Context))
-      return true;
+      return;
     StringRef Name = F->getName();
     if (!Name.consume_front("__builtin_") || compat::startsWith(Name, "va_") ||
         Name == "alloca")
-      return true;
+      return;
     const unsigned Plain = Context.Idents.get(Name).getBuiltinID();
     if (!Plain || !Context.BuiltinInfo.isPredefinedLibFunction(Plain))
-      return true;
+      return;
     const DeclContext::lookup_result Known = lookupGlobal(Name, Context);
     if (!Known.empty() && !isa<FunctionDecl>(*Known.begin()))
-      return true;
+      return;
     if (Known.empty() && Declared.insert(Name).second)
-      Unit.Before +=
-          c::statements("$0\n", declarationOf(*F, Name, Context)).str();
+      Unit.Before += declarationOf(*F, Name, Context) + "\n";
     Unit.Program.Redirects.emplace_back(
         Call->getCallee()->IgnoreParenImpCasts()->getBeginLoc(), Name.str());
-    return true;
-  }
-
-private:
-  RewrittenUnit &Unit;
-  ASTContext &Context = Unit.Context;
-  llvm::StringSet<> Declared;
-};
-
-} // namespace
-
-void redirectBuiltinAliases(RewrittenUnit &Unit) {
-  BuiltinAliasFinder(Unit).TraverseDecl(Unit.Context.getTranslationUnitDecl());
+  });
 }
 
 } // namespace transver

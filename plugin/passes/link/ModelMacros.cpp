@@ -43,49 +43,43 @@ bool returnsPointer(const ASTContext &Context, StringRef Name) {
 
 /// Whether the program may select a locale other than "" and "C".
 bool selectsOtherLocale(ASTContext &Context) {
-  struct Finder : Visitor {
-    explicit Finder(ASTContext &Context) : Context(Context) {}
-    bool VisitCallExpr(CallExpr *Call) override {
-      if (Call->getNumArgs() < 2)
-        return true;
+  llvm::DenseSet<const Expr *> Plain;
+  bool Selects = false;
+  forEachVisited(Context.getTranslationUnitDecl(), [&](const Stmt *S) {
+    if (const auto *Call = dyn_cast<CallExpr>(S);
+        Call && Call->getNumArgs() >= 2) {
       const Expr *Name = Call->getArg(1)->IgnoreParenImpCasts();
       const auto *Text = dyn_cast<clang::StringLiteral>(Name);
       if (Text ? Text->getBytes().empty() || Text->getBytes() == "C"
                : Name->isNullPointerConstant(Context,
                                              Expr::NPC_ValueDependentIsNotNull))
         Plain.insert(Call->getCallee()->IgnoreParenImpCasts());
-      return true;
     }
-    bool VisitStmt(Stmt *S) override {
-      const auto *Use = dyn_cast<DeclRefExpr>(S);
-      const IdentifierInfo *Name =
-          Use ? Use->getDecl()->getIdentifier() : nullptr;
-      return !Name || Plain.count(Use) ||
-             !(Name->isStr("setlocale") || Name->isStr("newlocale"));
-    }
-    ASTContext &Context;
-    llvm::DenseSet<const Expr *> Plain;
-  } Uses(Context);
-  return !Uses.TraverseDecl(Context.getTranslationUnitDecl());
+    const auto *Use = dyn_cast<DeclRefExpr>(S);
+    const IdentifierInfo *Name =
+        Use ? Use->getDecl()->getIdentifier() : nullptr;
+    Selects |= Name && !Plain.count(Use) &&
+               (Name->isStr("setlocale") || Name->isStr("newlocale"));
+  });
+  return Selects;
 }
 
-/// Checks that certain arrays are used only to read their first elements.
-class FirstElements : public Visitor {
-public:
-  /// \p IsArray identifies the arrays, and reads must have a constant index
-  /// below \p Count.
-  FirstElements(ASTContext &Context, int64_t Count,
-                llvm::function_ref<bool(const Expr &)> IsArray)
-      : Context(Context), Count(Count), IsArray(IsArray) {}
-
-  bool checkAllUses() { return TraverseDecl(Context.getTranslationUnitDecl()); }
-  /// Marks the permitted uses. A parent is visited before its operands.
-  bool VisitCastExpr(CastExpr *E) override {
-    const Expr *Sub = E->getSubExpr()->IgnoreParens();
-    if (E->getCastKind() == CK_ToVoid)
-      Allowed.insert(Sub->IgnoreParenImpCasts());
-    if (E->getCastKind() != CK_LValueToRValue)
-      return true;
+/// Whether the arrays that \p IsArray identifies are used only to read elements
+/// with a constant index below \p Count.
+bool readsOnlyFirstElements(ASTContext &Context, int64_t Count,
+                            llvm::function_ref<bool(const Expr &)> IsArray) {
+  llvm::DenseSet<const Expr *> Allowed;
+  bool Holds = true;
+  forEachVisited(Context.getTranslationUnitDecl(), [&](const Stmt *S) {
+    if (const auto *E = dyn_cast<Expr>(S))
+      Holds &= !IsArray(*E) || Allowed.count(E);
+    // Mark the permitted uses. A parent is visited before its operands.
+    const auto *Cast = dyn_cast<CastExpr>(S);
+    if (Cast && Cast->getCastKind() == CK_ToVoid)
+      Allowed.insert(Cast->getSubExpr()->IgnoreParenImpCasts());
+    if (!Cast || Cast->getCastKind() != CK_LValueToRValue)
+      return;
+    const Expr *Sub = Cast->getSubExpr()->IgnoreParens();
     llvm::APSInt Index;
     if (const auto *Element = dyn_cast<ArraySubscriptExpr>(Sub);
         Element && compat::evaluateInt(*Element->getIdx(), Context, Index) &&
@@ -94,19 +88,9 @@ public:
     else if (const auto *First = dyn_cast<UnaryOperator>(Sub);
              First && First->getOpcode() == UO_Deref && Count > 0)
       Allowed.insert(First->getSubExpr()->IgnoreParenImpCasts());
-    return true;
-  }
-  bool VisitStmt(Stmt *S) override {
-    const auto *E = dyn_cast<Expr>(S);
-    return !E || !IsArray(*E) || Allowed.count(E);
-  }
-
-private:
-  ASTContext &Context;
-  const int64_t Count;
-  llvm::function_ref<bool(const Expr &)> IsArray;
-  llvm::DenseSet<const Expr *> Allowed;
-};
+  });
+  return Holds;
+}
 
 /// Whether the program reads only those elements of argv for which
 /// utils/models/main.c has separate strings.
@@ -117,7 +101,7 @@ bool readsOnlyFirstArguments(ASTContext &Context) {
     const auto *Of = P ? dyn_cast<FunctionDecl>(P->getDeclContext()) : nullptr;
     return Of && Of->isMain() && P->getFunctionScopeIndex() == 1;
   };
-  return FirstElements(Context, 7, IsArgv).checkAllUses();
+  return readsOnlyFirstElements(Context, 7, IsArgv);
 }
 
 /// Whether the program reads beyond the first member of a group or the first
@@ -130,7 +114,7 @@ bool readsLists(ASTContext &Context) {
       return M && M->getMemberDecl()->getIdentifier() &&
              llvm::is_contained(Members, M->getMemberDecl()->getName());
     };
-    return !FirstElements(Context, Count, IsList).checkAllUses();
+    return !readsOnlyFirstElements(Context, Count, IsList);
   };
   return Reads(1, {"gr_mem", "h_addr_list"}) ||
          Reads(0, {"h_aliases", "s_aliases", "p_aliases", "n_aliases"});

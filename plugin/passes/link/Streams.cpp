@@ -252,28 +252,24 @@ private:
 bool provesNoUseAfterClose(ASTContext &Context) {
   // Take the stream type from the declarations of fclose and pclose, which must
   // agree.
-  struct Finder : Visitor {
-    bool VisitDeclRefExpr(DeclRefExpr *E) override {
-      const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
-      if (!F || !F->getIdentifier() ||
-          (F->getName() != "fclose" && F->getName() != "pclose"))
-        return true;
-      const QualType T =
-          F->getNumParams() == 1 ? F->getParamDecl(0)->getType() : QualType();
-      IsOne &= !T.isNull() && T->isPointerType() &&
-               T->getPointeeType()->isRecordType() &&
-               (Stream.isNull() ||
-                F->getASTContext().hasSameUnqualifiedType(T, Stream));
-      Stream = T;
-      return IsOne;
-    }
-    QualType Stream;
-    bool IsOne = true;
-  } Closing;
-  Closing.TraverseDecl(Context.getTranslationUnitDecl());
-  if (!Closing.IsOne || Closing.Stream.isNull())
-    return Closing.IsOne;
-  StreamReader Reader(Context, Closing.Stream);
+  QualType Stream;
+  bool IsOne = true;
+  forEachVisited(Context.getTranslationUnitDecl(), [&](const Stmt *S) {
+    const auto *Name = dyn_cast<DeclRefExpr>(S);
+    const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+    if (!F || !F->getIdentifier() ||
+        (F->getName() != "fclose" && F->getName() != "pclose"))
+      return;
+    const QualType T =
+        F->getNumParams() == 1 ? F->getParamDecl(0)->getType() : QualType();
+    IsOne &= !T.isNull() && T->isPointerType() &&
+             T->getPointeeType()->isRecordType() &&
+             (Stream.isNull() || Context.hasSameUnqualifiedType(T, Stream));
+    Stream = T;
+  });
+  if (!IsOne || Stream.isNull())
+    return IsOne;
+  StreamReader Reader(Context, Stream);
   Reader.TraverseDecl(Context.getTranslationUnitDecl());
   return Reader.provesNoUseAfterClose();
 }

@@ -271,21 +271,17 @@ bool isWorthPruning(ASTContext &Context) {
                      }) < MinUnused)
     return false;
   // Assembly and dlsym() can reach code that looks unreachable.
-  struct : Visitor {
-    bool VisitDeclRefExpr(DeclRefExpr *E) override {
-      const IdentifierInfo *Name = E->getDecl()->getIdentifier();
-      return !Name || !(Name->isStr("dlsym") || Name->isStr("dlvsym"));
-    }
-    bool VisitAsmStmt(AsmStmt *S) override {
-      const std::string Text = S->generateAsmString(*Unit);
-      return llvm::none_of(
-          ArrayRef<StringRef>{"init", "fini", "tors"},
-          [&](StringRef Section) { return StringRef(Text).contains(Section); });
-    }
-    const ASTContext *Unit = nullptr;
-  } Finder;
-  Finder.Unit = &Context;
-  return Finder.TraverseDecl(Context.getTranslationUnitDecl());
+  bool HidesUses = false;
+  forEachVisited(Context.getTranslationUnitDecl(), [&](const Stmt *S) {
+    if (const auto *E = dyn_cast<DeclRefExpr>(S))
+      if (const IdentifierInfo *Name = E->getDecl()->getIdentifier())
+        HidesUses |= Name->isStr("dlsym") || Name->isStr("dlvsym");
+    if (const auto *Asm = dyn_cast<AsmStmt>(S))
+      for (const StringRef Section : {"init", "fini", "tors"})
+        HidesUses |=
+            StringRef(Asm->generateAsmString(Context)).contains(Section);
+  });
+  return !HidesUses;
 }
 
 bool isInHostLibrary(StringRef Name) {

@@ -23,60 +23,48 @@ using namespace clang;
 namespace transver {
 namespace {
 
-class ArgumentDropper : public Visitor {
-public:
-  explicit ArgumentDropper(LoweredUnit &Unit) : Unit(Unit) {}
+/// Drops the argument of a thread whose start routine has no parameter.
+void wrapStartRoutine(LoweredUnit &Unit, const Expr &Routine) {
+  const auto *F = dyn_cast_or_null<FunctionDecl>(
+      Routine.IgnoreParenCasts()->getReferencedDeclOfCallee());
+  F = F ? F->getDefinition() : nullptr;
+  if (!F || F->getNumParams() || !F->getReturnType()->isVoidPointerType() ||
+      Unit.rangeOf(Routine).empty())
+    return;
+  const std::string Name = Unit.Fresh.fresh("routine");
+  Unit.Prologue.push_back(c::statements("static void *$0(void *);", Name));
+  Unit.Epilogue.push_back(
+      c::statements("static void *$0(void *__transver_unused) { return $1(); }",
+                    Name, F->getName()));
+  Unit.Edits.replace(Unit.rangeOf(Routine), Name);
+}
 
-  bool VisitCallExpr(CallExpr *Call) override {
-    const FunctionDecl *Callee = Call->getDirectCallee(), *Definition = nullptr;
-    if (Callee && !Callee->hasBody() && has(*Callee, Trait::StartsThreads) &&
-        Call->getNumArgs() == 4)
-      wrapStartRoutine(*Call->getArg(2));
-    if (!Callee || !Callee->hasBody(Definition) || Definition->isVariadic() ||
-        Call->getNumArgs() <= Definition->getNumParams())
-      return true;
-    const unsigned Taken = Definition->getNumParams();
-    const TokenRange All = Unit.rangeOf(*Call),
-                     Last = Taken ? Unit.rangeOf(*Call->getArg(Taken - 1))
-                                  : Unit.rangeOf(*Call->getCallee());
-    if (All.empty() || Last.empty())
-      return true;
-    Codes Steps;
-    for (unsigned I = Taken; I < Call->getNumArgs(); ++I)
-      if (TokenRange Argument = Unit.rangeOf(*Call->getArg(I));
-          !Argument.empty() && Call->getArg(I)->HasSideEffects(Unit.Context))
-        Steps.push_back(c::quote("(void)($0)", c::tokens(Argument)));
-    // If no argument remains, keep the opening parenthesis as well.
-    Steps.push_back(c::quote("$0)", c::tokens({All.Begin, Last.End + !Taken})));
-    Unit.Edits.replace(All, c::parens(c::list(Steps)));
-    return true;
-  }
-
-private:
-  /// Drops the argument of a thread whose start routine has no parameter.
-  void wrapStartRoutine(const Expr &Routine) {
-    const auto *F = dyn_cast_or_null<FunctionDecl>(
-        Routine.IgnoreParenCasts()->getReferencedDeclOfCallee());
-    F = F ? F->getDefinition() : nullptr;
-    if (!F || F->getNumParams() || !F->getReturnType()->isVoidPointerType() ||
-        Unit.rangeOf(Routine).empty())
-      return;
-    const std::string Name = Unit.Fresh.fresh("routine");
-    Unit.Prologue.push_back(c::statements("static void *$0(void *);", Name));
-    Unit.Epilogue.push_back(c::statements(
-        "static void *$0(void *__transver_unused) { return $1(); }", Name,
-        F->getName()));
-    Unit.Edits.replace(Unit.rangeOf(Routine), Name);
-  }
-
-  LoweredUnit &Unit;
-};
+void dropArguments(LoweredUnit &Unit, const CallExpr &Call) {
+  const FunctionDecl *Callee = Call.getDirectCallee(), *Definition = nullptr;
+  if (Callee && !Callee->hasBody() && has(*Callee, Trait::StartsThreads) &&
+      Call.getNumArgs() == 4)
+    wrapStartRoutine(Unit, *Call.getArg(2));
+  if (!Callee || !Callee->hasBody(Definition) || Definition->isVariadic() ||
+      Call.getNumArgs() <= Definition->getNumParams())
+    return;
+  const unsigned Taken = Definition->getNumParams();
+  const TokenRange All = Unit.rangeOf(Call),
+                   Last = Taken ? Unit.rangeOf(*Call.getArg(Taken - 1))
+                                : Unit.rangeOf(*Call.getCallee());
+  if (All.empty() || Last.empty())
+    return;
+  Codes Steps;
+  for (unsigned I = Taken; I < Call.getNumArgs(); ++I)
+    if (TokenRange Argument = Unit.rangeOf(*Call.getArg(I));
+        !Argument.empty() && Call.getArg(I)->HasSideEffects(Unit.Context))
+      Steps.push_back(c::quote("(void)($0)", c::tokens(Argument)));
+  // If no argument remains, keep the opening parenthesis as well.
+  Steps.push_back(c::quote("$0)", c::tokens({All.Begin, Last.End + !Taken})));
+  Unit.Edits.replace(All, c::parens(c::list(Steps)));
+}
 
 /// Collects the variadic calls whose callee may be defined by the program.
-struct VariadicCalls : Visitor {
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
-  }
+struct VariadicCalls : UserCodeVisitor {
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();
     const QualType Callee = Call->getCallee()->getType()->getPointeeType();
@@ -124,7 +112,10 @@ void guardVAArgs(LoweredUnit &Unit) {
 }
 
 void dropSurplusArguments(LoweredUnit &Unit) {
-  ArgumentDropper(Unit).TraverseDecl(Unit.Context.getTranslationUnitDecl());
+  forEachVisited(Unit.Context.getTranslationUnitDecl(), [&](const Stmt *S) {
+    if (const auto *Call = dyn_cast<CallExpr>(S))
+      dropArguments(Unit, *Call);
+  });
 }
 
 } // namespace transver

@@ -3,7 +3,6 @@
 
 #include "passes/lower/CBMCFeatures.h"
 #include "support/Library.h"
-#include "support/ModelCode.h"
 #include "support/ast/Visitor.h"
 
 using namespace clang;
@@ -11,7 +10,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-struct FeatureFinder : Visitor, CBMCFeatures {
+struct FeatureFinder : UserCodeVisitor, CBMCFeatures {
   const Expr *Freed = nullptr; ///< The argument of the latest free().
 
   bool VisitUnaryOperator(UnaryOperator *E) override {
@@ -35,9 +34,6 @@ struct FeatureFinder : Visitor, CBMCFeatures {
     E = E->IgnoreParenImpCasts();
     return !isa<IntegerLiteral>(E) &&
            (E->getType()->isSignedIntegerType() || isa<BinaryOperator>(E));
-  }
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
   /// Records that an object of type \p T may be read with another type.
   void expose(QualType T) {

@@ -115,11 +115,11 @@ public:
     if (B->isEqualityOp() && B->getLHS()->getType()->isAnyComplexType())
       Refused = "a comparison of complex numbers";
     if (B->getRHS()->getType()->isComplexType() && !IsInModel &&
-        (B->getOpcode() == BO_Div || B->getOpcode() == BO_DivAssign))
+        plainOpcode(*B) == BO_Div)
       Refused = "a division of complex numbers";
     if (B->getLHS()->getType()->isComplexType() &&
         B->getRHS()->getType()->isComplexType() && !IsInModel &&
-        (B->getOpcode() == BO_Mul || B->getOpcode() == BO_MulAssign))
+        plainOpcode(*B) == BO_Mul)
       Refused = "a product of complex numbers";
     if (B->isRelationalOp() && Features.MovesBackward && !IsInModel &&
         B->getLHS()->getType()->isObjectPointerType() &&
@@ -138,8 +138,7 @@ public:
   bool VisitCompoundAssignOperator(CompoundAssignOperator *B) override {
     const Expr *Left = B->getLHS();
     const QualType In = B->getComputationResultType();
-    const BinaryOperatorKind Op =
-        BinaryOperator::getOpForCompoundAssignment(B->getOpcode());
+    const BinaryOperatorKind Op = plainOpcode(*B);
     Conversion C;
     const bool Truncates =
         In->isRealFloatingType() && !IsInModel && getConversion(B, Context, C);
@@ -415,8 +414,7 @@ private:
   /// dividend.
   bool mayDivideSubnormal(const BinaryOperator &E, QualType T) const {
     llvm::APFloat Value(0.0);
-    return (E.getOpcode() == BO_Div || E.getOpcode() == BO_DivAssign) &&
-           !IsInModel && T->isRealFloatingType() &&
+    return plainOpcode(E) == BO_Div && !IsInModel && T->isRealFloatingType() &&
            Context.getTypeSize(T) <= 64 &&
            E.getLHS()->IgnoreParenCasts()->getType()->isFloatingType() &&
            !E.isEvaluatable(Context, Expr::SE_AllowUndefinedBehavior) &&

@@ -57,16 +57,14 @@ bool isBlockWithoutBraces(const Stmt &S) {
 /// \p S are declared.
 void findLiterals(const Stmt *S, InnerLiteral Here, const Stmt *Outermost,
                   std::vector<InnerLiteral> &Into) {
-  if (!S)
-    return;
   if ((Here.E = pointedLiteral(*S)) && Here.In)
     Into.push_back(Here);
   if (const auto *List = dyn_cast<InitListExpr>(S);
       List && List->getSyntacticForm())
     S = List->getSyntacticForm();
   const auto *For = dyn_cast<ForStmt>(S);
-  forEachChild(S, [&](const Stmt *Child) {
-    const auto *Part = dyn_cast_or_null<Expr>(Child);
+  forAllChildren(S, [&](const Stmt *Child) {
+    const auto *Part = dyn_cast<Expr>(Child);
     if (isa<CompoundStmt>(S))
       Here = {nullptr, S == Outermost ? nullptr : Child, false};
     else if (isBlockWithoutBraces(*S))
@@ -79,7 +77,6 @@ void findLiterals(const Stmt *S, InnerLiteral Here, const Stmt *Outermost,
               : Child,
           true};
     findLiterals(Child, Here, Outermost, Into);
-    return true;
   });
 }
 
