@@ -5,6 +5,7 @@
 #include "support/ast/LValue.h"
 
 #include "product/Access.h"
+#include "product/ArrayMembers.h"
 #include "product/Product.h"
 #include "support/Convert.h"
 #include "support/Fits.h"
@@ -66,6 +67,12 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
     return Captured && isTrailing(stripForMatching(Captured));
   case Kind::Constant:
     return Captured && isa<IntegerLiteral>(Captured->IgnoreParenCasts());
+  case Kind::PassesMember: {
+    const auto *Call = Captured
+                           ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
+                           : nullptr;
+    return Call && passesMember(*Call, Context);
+  }
   case Kind::Model:
     return Captured && isInLibraryModel(*Captured, Context);
   case Kind::Defined:

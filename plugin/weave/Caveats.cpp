@@ -19,6 +19,7 @@
 #include "support/PerUnit.h"
 #include "weave/OpenUnit.h"
 #include "weave/discharge/AutomatonQueries.h"
+#include "weave/discharge/MemberPointers.h"
 #include "weave/discharge/SupportedSubset.h"
 #include "weave/discharge/UncheckedCalls.h"
 #include "weave/discharge/UnsafeConversions.h"
@@ -171,6 +172,15 @@ static void reportUncheckedCalls(UnitWeave &Unit, UnitCFAs &CFAs) {
   const auto Calls = [&]() -> auto & { return getUncheckedCalls(Unit); };
   AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "INBOUNDS"); },
             [&] { return Calls().findInvalidAccess(); },
+            &ReportBuilder::addSharedCaveat);
+  AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "INBOUNDS"); },
+            [&] {
+              const Expr *E = findUnboundedArgument(CFAs, Unit.MeasuredMembers);
+              return E ? LocatedReason("it is not checked that this library "
+                                       "call stays within an array member",
+                                       E->getExprLoc(), Context)
+                       : "";
+            },
             &ReportBuilder::addSharedCaveat);
   const auto Declares = [](StringRef Native) {
     return [=](const Automaton &A) {

@@ -22,6 +22,7 @@
 #include "weave/ReservedNames.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/InferredFacts.h"
+#include "weave/discharge/MemberPointers.h"
 #include "weave/discharge/PatternMistakes.h"
 #include "weave/discharge/SiteKinds.h"
 #include "weave/discharge/Suppressions.h"
@@ -318,6 +319,8 @@ bool UnitWeaver::tryDischarge(Site &S, const FunctionDecl &F) {
 }
 
 void UnitWeaver::dischargeSites(const CFA &C, std::vector<Site> &Sites) {
+  for (const Site &S : Sites)
+    addMeasuredMembers(S, Unit.Context, Unit.MeasuredMembers);
   if (isOpaque(*C.Function))
     Sites.clear();
   if (isGeneratedStub(*C.Function))

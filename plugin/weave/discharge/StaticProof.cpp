@@ -5,6 +5,7 @@
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/MemoryFacts.h"
+#include "product/ArrayMembers.h"
 #include "support/Convert.h"
 #include "support/Library.h"
 #include "support/ast/Attributes.h"
@@ -236,7 +237,8 @@ private:
         E.Operands[0]->Operands.size() == 2) {
       const unsigned N = E.Operands[0]->Operands[1]->Number;
       if (isBlockOnCapture(*E.Operands[0], "ROOM", N) &&
-          isBlockOnCapture(*E.Operands[1], "STRLEN", N) && isString(N))
+          isBlockOnCapture(*E.Operands[1], "STRLEN", N) && isString(N) &&
+          !boundingMemberOf(Bound[N].E, Context).Array)
         return truth(false, true);
     }
     std::optional<Values> L = evaluate(*E.Operands[0]);
@@ -502,7 +504,13 @@ private:
     }
     if (Known && Block == "ROOM") {
       Values Capacity = positive(); // Only the lower bound is known.
-      Capacity.Range.Low = APInt(Bits, capacityOfCapture(N));
+      uint64_t Bytes = capacityOfCapture(N);
+      if (const auto [Array, IsAtStart] = boundingMemberOf(Bound[N].E, Context);
+          Array)
+        Bytes = IsAtStart
+                    ? std::min(Bytes, sizeInBytes(Array->getType(), Context))
+                    : 0;
+      Capacity.Range.Low = APInt(Bits, Bytes);
       return Capacity.Range.Low.isZero() ? std::nullopt
                                          : std::optional<Values>(Capacity);
     }

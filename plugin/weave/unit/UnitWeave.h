@@ -124,6 +124,8 @@ struct UnitWeave {
   /// True if some site iterates over a set of configurations.
   bool HasConfigurations = false;
   std::vector<Gap> Gaps = {};
+  /// The array members whose bounds a site checks (discharge/MemberPointers.h).
+  llvm::DenseSet<const clang::MemberExpr *> MeasuredMembers{};
   /// True if the output shares ghost state with other units (OtherUnits.h).
   bool IsOpen = false;
   /// The source text of each automaton that the user wrote.

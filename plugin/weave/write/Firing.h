@@ -15,6 +15,7 @@
 #ifndef TRANSVER_WEAVE_WRITE_FIRING_H
 #define TRANSVER_WEAVE_WRITE_FIRING_H
 
+#include "product/Nodes.h"
 #include "weave/write/Operands.h"
 
 namespace transver {
@@ -124,7 +125,6 @@ inline bool isBlock(const CExpr &E, llvm::StringRef Keyword) {
 /// expression.
 #define BLOCK(WORD, ...) Code expand##WORD(Firing &F, const CExpr &Call);
 #include "automaton/BuildingBlocks.def"
-#include "product/Nodes.h"
 
 } // namespace transver
 

@@ -22,7 +22,7 @@ Code emitMonitorViolation(Firing &F, const Action *Assertion) {
 Code emitForEachConfiguration(Firing &F, const Code &Body) {
   const MonitorPlan &Plan = *F.G.Monitor;
   Codes Variables;
-  // The roles are those of utils/runtime/monitor/configurations.h.
+  // The roles are those of utils/runtime/monitor/configurations.c.
   const auto Add = [&](const Code &Role, const Code &Name) {
     Variables.push_back(c::quote("$0, (void *)&$1, sizeof $1", Role, Name));
   };

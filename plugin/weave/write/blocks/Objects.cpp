@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // These building blocks describe the memory of an lvalue: its address and size,
-// its base pointer, and the remaining capacity of the variable that contains
-// it. Each helper returns empty code if a subexpression cannot be evaluated
+// its base pointer, and the remaining capacity of the variable or array member
+// that contains it. Each helper returns empty code if a subexpression cannot be evaluated
 // again.
 //
 //===----------------------------------------------------------------------===//
 
+#include "analysis/value/IntervalTransfer.h"
+#include "product/ArrayMembers.h"
 #include "support/ast/LValue.h"
 #include "weave/ghost/AssignedFlags.h"
 #include "weave/write/Templates.h"
@@ -113,8 +115,8 @@ Code isInBounds(Firing &F, const Expr *E, const LValuePath &Path) {
 }
 
 /// Returns the number of bytes from the pointer \p E to the end of the variable
-/// it is derived from, or the maximum value if there is no such variable.
-Code capacityAt(Firing &F, const Expr *E, const LValuePath &) {
+/// it is derived from, or \p Otherwise if there is no such variable.
+Code capacityInVariable(Firing &F, const Expr *E, const Code &Otherwise) {
   const Expr *Pointer = stripPointerArithmetic(E),
              *Object = getDecayedArray(Pointer);
   const auto *Of = dyn_cast<UnaryOperator>(Pointer);
@@ -136,14 +138,12 @@ Code capacityAt(Firing &F, const Expr *E, const LValuePath &) {
   const auto *Ref = dyn_cast_or_null<DeclRefExpr>(Object);
   if (!Ref || !isa<VarDecl>(Ref->getDecl()) ||
       Ref->getType()->isIncompleteType()) {
-    // The pointer is not derived from a variable, so return the maximum value.
-    // The exception is a pointer derived from null, at which no bytes are
-    // valid, whatever its offset.
-    const Code Any = asNumber(F, "-1");
+    // No bytes are valid at a pointer derived from null, whatever its offset.
     return Pointer && Pointer != From && Pointer->getType()->isPointerType() &&
                    F.Program.isValueAvailable(Pointer)
-               ? c::parens(c::quote("$0 ? $1 : 0", partOf(F, Pointer), Any))
-               : Any;
+               ? c::parens(
+                     c::quote("$0 ? $1 : 0", partOf(F, Pointer), Otherwise))
+               : Otherwise;
   }
   // Refer to the variable by its name, even if its value was saved in a
   // temporary, because the temporary has a different address.
@@ -154,6 +154,29 @@ Code capacityAt(Firing &F, const Expr *E, const LValuePath &) {
   const Code Capacity = c::quote("($0)&$1 + $2 - ($0)$3", F.Unit.AddressType,
                                  Variable, Size, partOf(F, E));
   return c::parens(c::quote("$0 <= $1 ? $0 : 0", Capacity, Size));
+}
+
+/// Returns the number of bytes from the pointer \p E to the end of its array member or
+/// variable, or the maximum value if it is derived from neither.
+Code capacityAt(Firing &F, const Expr *E, const LValuePath &) {
+  const auto [Array, IsAtStart] = boundingMemberOf(E, F.Context);
+  if (!Array || (!IsAtStart && Array->HasSideEffects(F.Context)))
+    return capacityInVariable(F, E, asNumber(F, "-1"));
+  Code InMember = asNumber(F, sizeInBytes(Array->getType(), F.Context));
+  if (!IsAtStart)
+    InMember = c::parens(c::quote("$0 <= $1 ? $1 - ($0) : 0",
+                                  c::quote("$0 - $1", asNumber(F, partOf(F, E)),
+                                           addressAsNumber(F, Array)),
+                                  InMember));
+  if (!isIndirect(Array))
+    return InMember;
+  // The struct itself may lie outside its variable.
+  const Code InVariable = capacityInVariable(F, E, InMember);
+  const LValuePath Path(Array, F.Context);
+  return Path.IsPointer && !Path.variable() &&
+                 isa<DeclRefExpr>(Path.base()->IgnoreParenImpCasts())
+             ? InVariable
+             : c::parens(c::quote("$0 < $1 ? $0 : $1", InVariable, InMember));
 }
 
 Code isAssigned(Firing &F, const Expr *E, const LValuePath &) {
