@@ -2,26 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/execution/ProgramInputs.h"
+#include "driver/support/Paths.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/MemoryBuffer.h"
 
 using namespace llvm;
 
 namespace transver {
 namespace {
 
-std::optional<std::string> contentOf(const Twine &Path) {
-  auto Buffer = MemoryBuffer::getFile(Path);
-  if (!Buffer)
-    return std::nullopt;
-  return (*Buffer)->getBuffer().str();
-}
-
 /// Reads a file of null-terminated strings.
 std::vector<std::string> stringsOf(const Twine &Path) {
   std::vector<std::string> Strings;
-  std::string Text = contentOf(Path).value_or("");
+  std::string Text = readRegularFile(Path);
   for (StringRef Rest = Text; !Rest.empty();) {
     auto [First, Others] = Rest.split('\0');
     Strings.push_back(First.str());
@@ -41,21 +34,26 @@ std::string printCommand(StringRef Text) {
 } // namespace
 
 std::optional<ProgramInputs> readProgramInputs(StringRef Dir) {
-  std::optional<std::string> Input = contentOf(Dir + "/input");
-  if (!Input)
+  // The program under test can write there, so no link is followed.
+  const auto IsDirectory = [](const Twine &Path) {
+    return sys::fs::get_file_type(Path, /*Follow=*/false) ==
+           sys::fs::file_type::directory_file;
+  };
+  if (!IsDirectory(Dir) || !sys::fs::exists(Dir + "/input"))
     return std::nullopt;
   ProgramInputs G;
-  G.Input = std::move(*Input);
+  G.Input = readRegularFile(Dir + "/input");
   G.Arguments = stringsOf(Dir + "/arguments");
   G.Variables = stringsOf(Dir + "/variables");
+  if (!IsDirectory(Dir + "/files"))
+    return G;
   std::string Files = (Dir + "/files/").str();
   std::error_code Error;
   for (sys::fs::recursive_directory_iterator It(Files, Error, false), End;
        It != End && !Error; It.increment(Error))
     if (It->type() == sys::fs::file_type::regular_file)
-      if (std::optional<std::string> Text = contentOf(It->path()))
-        G.Files.emplace_back(StringRef(It->path()).substr(Files.size()).str(),
-                             std::move(*Text));
+      G.Files.emplace_back(StringRef(It->path()).substr(Files.size()).str(),
+                           readRegularFile(It->path()));
   return G;
 }
 
