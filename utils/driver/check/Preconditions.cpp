@@ -294,6 +294,7 @@ public:
 
 private:
   double left() const { return secondsLeft({Within.Deadline}); }
+  bool isOutOfWork() const { return Searches >= Within.Work.Refinements; }
   std::vector<Precondition> all() const {
     std::vector<Precondition> All = Known;
     All.insert(All.end(), Preconditions.begin(), Preconditions.end());
@@ -368,7 +369,7 @@ void PreconditionSearch::choose() {
 /// satisfy them. Leaves Preconditions empty if no set of candidate conditions
 /// excludes the failing calls found so far.
 void PreconditionSearch::settle() {
-  while (Search && left() > 0) {
+  while (Search && left() > 0 && !isOutOfWork()) {
     std::vector<BadCall> Next = Search->find(all());
     if (Next.empty())
       return;
@@ -502,7 +503,7 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
       return 0;
     }
     choose();
-    if (Preconditions.empty())
+    if (Preconditions.empty() || isOutOfWork())
       return giveUp();
     if (left() <= 0) {
       V.S = IsUnknown;
