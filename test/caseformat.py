@@ -11,16 +11,16 @@ The transformed program is built with undefined-behavior traps and executed for 
 __VERIFIER_nondet_* values. The case passes if that gives the expected verdict. A case with a condition must give it
 with the reducers `product` and `ghost`, and `false` with `identity`, because every such case can reach the error.
 
-TRANSVER_CASES=K/N in the environment runs only the Kth of N shards. A case's name determines its shard.
+TRANSVER_SHARD=K/N in the environment runs only the Kth of N shards. A case's name determines its shard.
 """
 
 import os
 import re
 import subprocess
-import zlib
 
 import lit.formats
 import lit.Test
+import slowformat
 
 
 def header(path):
@@ -38,11 +38,8 @@ class CaseTest(lit.formats.FileBasedTest):
     def execute(self, test, litConfig):
         path = test.getSourcePath()
         config = test.config
-        share = os.environ.get("TRANSVER_CASES")
-        if share:
-            which, of = map(int, share.split("/"))
-            if zlib.crc32("/".join(test.path_in_suite).encode()) % of != which % of:
-                return lit.Test.Result(lit.Test.UNSUPPORTED, "not in the share %s of the cases\n" % share)
+        if slowformat.in_other_shard(test):
+            return lit.Test.Result(lit.Test.EXCLUDED, "in another shard\n")
         keys = header(path)
         missing = [key for key in ("verdict",) if key not in keys]
         if not ("property" in keys or "automaton" in keys or "condition" in keys):

@@ -1,7 +1,8 @@
 // Objects in memory are saved by name if they decide the loop, and left out otherwise.
+// SLOW: only CBMC shows that the log of writes finds a hang.
 // REQUIRES: cbmc
 // RUN: %clang %plugin %arg termination %arg remarks=all %arg output=%t.c -fsyntax-only -fno-caret-diagnostics %s 2>&1 | %FileCheck %s
-// RUN: %S/Inputs/verify %program_cbmc %t.c
+// RUN: %S/Inputs/verify %program_cbmc %t.c 4
 struct input { unsigned left, reads; };
 struct reader { const unsigned char *at, *end; unsigned long records; struct input *in; };
 static unsigned char data[4];
