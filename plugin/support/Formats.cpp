@@ -59,29 +59,6 @@ public:
   }
 };
 
-/// Returns the number of bytes that \p S writes, or 0 if that is not a known
-/// constant.
-uint64_t getScannedSize(const ScanfSpecifier &S, const ASTContext &Context) {
-  const char Letter = getConversionLetter(S);
-  const LengthModifier::Kind Length = S.getLengthModifier().getKind();
-  if (Letter == 'c') {
-    const analyze_format_string::OptionalAmount &Width = S.getFieldWidth();
-    return Length == LengthModifier::None &&
-           (Width.getHowSpecified() != Width.Constant ||
-            Width.getConstantAmount() == 1);
-  }
-  if (!StringRef("diouxXaAeEfFgG").contains(Letter))
-    return 0;
-  ASTContext &Types = const_cast<ASTContext &>(Context);
-  const analyze_format_string::ArgType Argument = S.getArgType(Types);
-  if (!Argument.isValid())
-    return 0;
-  const QualType Pointer = Argument.getRepresentativeType(Types);
-  if (Pointer.isNull() || !Pointer->isPointerType())
-    return 0;
-  return Context.getTypeSizeInChars(Pointer->getPointeeType()).getQuantity();
-}
-
 /// Returns true if a variadic argument of type \p Given is where va_arg() looks
 /// for one of type \p Expected.
 bool isPassedAlike(QualType Given, QualType Expected,
@@ -249,27 +226,6 @@ bool printfMayWrite(const CallExpr &Call) {
       Call.getArg(F->getNumParams() - 1)->IgnoreParenCasts());
   return !Format || Format->getCharByteWidth() != 1 ||
          printfMayWrite(Format->getString(), F->getASTContext());
-}
-
-std::optional<std::vector<uint64_t>>
-getScanfArgumentSizes(StringRef Format, const ASTContext &Context) {
-  std::vector<uint64_t> Sizes;
-  const auto Visit = [&](const ScanfSpecifier &S, StringRef Spelling) {
-    const char Letter = getConversionLetter(S);
-    // Whether `%as` allocates a string depends on the library's feature macros.
-    const bool MayAllocate =
-        S.getLengthModifier().getKind() == LengthModifier::AsMAllocate ||
-        (Letter == 'a' && Spelling.end() != Format.end() &&
-         StringRef("sS[").contains(*Spelling.end()));
-    if (MayAllocate || Letter == 'n' || S.usesPositionalArg())
-      return false;
-    if (Letter != '%' && !S.getSuppressAssignment())
-      Sizes.push_back(getScannedSize(S, Context));
-    return true;
-  };
-  if (!parseScanfFormat(Format, Context, Visit))
-    return std::nullopt;
-  return Sizes;
 }
 
 } // namespace transver

@@ -71,15 +71,6 @@ enum class FormatMatch {
 /// a function without a format gives the best.
 FormatMatch checkFormatArguments(const clang::CallExpr &Call);
 
-/// Returns the number of bytes that scanf() writes through each argument after
-/// \p Format, or 0 where that is not a known constant (as for `%s`).
-///
-/// Returns std::nullopt unless a result of N means that exactly the first N
-/// arguments were written. That excludes `%n`, positional arguments and
-/// unrecognized conversions. Conversions that allocate are excluded as well.
-std::optional<std::vector<uint64_t>>
-getScanfArgumentSizes(llvm::StringRef Format, const clang::ASTContext &Context);
-
 } // namespace transver
 
 #endif

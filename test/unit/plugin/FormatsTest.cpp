@@ -9,8 +9,6 @@
 namespace transver {
 namespace {
 
-using Sizes = std::vector<uint64_t>;
-
 const clang::ASTContext &getLinux64Context() {
   static const std::unique_ptr<clang::ASTUnit> Unit =
       clang::tooling::buildASTFromCodeWithArgs(
@@ -46,42 +44,9 @@ const struct {
     {"100%", true},
 };
 
-const struct {
-  const char *Format;
-  std::optional<Sizes> Written;
-} ScanfCases[] = {
-    {"no conversion", Sizes{}},
-    {"%hhd %hu %x %ld %llo", Sizes{1, 2, 4, 8, 8}},
-    {"%jd %zu %zd %td", Sizes{8, 8, 8, 8}},
-    {"%f %lg", Sizes{4, 8}},
-    {"%%d %*d %*s %c", Sizes{1}},
-    {"%Lf", Sizes{16}},
-    {"%Ld", Sizes{8}},
-    {"%llf", Sizes{0}},
-    {"%1c %2c %lc", Sizes{1, 0, 0}},
-    {"%9s %p", Sizes{0, 0}},
-    {"%[%d] %[^]%d] %hd", Sizes{0, 0, 2}},
-    {"%*[%d]", Sizes{}},
-    {"%*m[%d]", std::nullopt},
-    {"%d%n", std::nullopt},
-    {"%2$d %1$d", std::nullopt},
-    {"%ms", std::nullopt},
-    {"%as", std::nullopt},
-    {"%Zd", std::nullopt},
-    {"%[a", std::nullopt},
-    {"%d%", std::nullopt},
-};
-
 TEST(Formats, PrintfMayWrite) {
   for (const auto &Case : PrintfCases)
     EXPECT_EQ(printfMayWrite(Case.Format, getLinux64Context()), Case.MayWrite)
-        << Case.Format;
-}
-
-TEST(Formats, ScanfArgumentSizes) {
-  for (const auto &Case : ScanfCases)
-    EXPECT_EQ(getScanfArgumentSizes(Case.Format, getLinux64Context()),
-              Case.Written)
         << Case.Format;
 }
 
