@@ -135,7 +135,7 @@ private:
 /// Returns the reason why no set of configurations can be kept for \p A, or an
 /// empty string.
 const char *checkConfigurationSupport(const Automaton &A) {
-  // MAX_VARIABLES in utils/runtime/monitor/configurations.h, less the state.
+  // MAX_VARIABLES in utils/runtime/monitor/configurations.c, less the state.
   constexpr size_t MaxVariables = 63;
   if (A.ForEach != Automaton::Each::Program)
     return "has several instances (FOR EACH)";

@@ -4,7 +4,7 @@
 // A verifier explores each nondeterministic choice of an automaton on a path of
 // its own. A monitor has only one execution, so it keeps the set of all
 // configurations (a state and the values of the variables) that the choices
-// lead to (utils/runtime/monitor/configurations.h). This file decides what a
+// lead to (utils/runtime/monitor/configurations.c). This file decides what a
 // configuration consists of, or why an automaton cannot be monitored.
 //
 // Shared by the weaver, which emits calls to the runtime library, and

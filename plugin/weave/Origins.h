@@ -4,7 +4,7 @@
 // The C in an automaton has no types until it is woven, so its type errors show
 // when Clang parses the output. To tell the user where they are, the unit is then
 // woven once more, with comments around the code of each condition and statement
-// (frontend/Blame.h). The marked text is only parsed, never written.
+// (frontend/Blame.cpp). The marked text is only parsed, never written.
 //
 //===----------------------------------------------------------------------===//
 

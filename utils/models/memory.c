@@ -28,7 +28,7 @@ void *__model_object(size_t size) {
 
 /* The stub of an undefined function calls __model_makes() before it builds its result. It then
  * calls __model_hands() with the result if that is a new allocation, or else with null
- * (utils/runtime/replay/stub-results.h). */
+ * (utils/runtime/replay/transver_rt.c). */
 #ifdef __MODEL_RUNS
 extern void __transver_makes(void) __attribute__((weak));
 extern void __transver_hands(const void *block) __attribute__((weak));

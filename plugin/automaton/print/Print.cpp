@@ -210,10 +210,11 @@ void printTarget(raw_ostream &OS, const Automaton &A, const Transition &T) {
 }
 
 void printState(raw_ostream &OS, const Automaton &A, const State &S) {
-  OS << (S.IsTarget    ? "TARGET STATE "
-         : S.IsFair    ? "FAIR STATE "
-         : S.IsPending ? "PENDING STATE "
-                       : "STATE ")
+  OS << (S.IsTarget      ? "TARGET STATE "
+         : S.IsAccepting ? "ACCEPTING STATE "
+         : S.IsFair      ? "FAIR STATE "
+         : S.IsPending   ? "PENDING STATE "
+                         : "STATE ")
      << (S.UseFirst ? "USEFIRST " : "") << S.Name;
   if (S.Where != At::True)
     OS << " AT " << nameOf(S.Where);

@@ -539,13 +539,9 @@ void HavocRewriter::operation(const Expr *E) {
     return value(C->getFalseExpr());
   }
   if (const auto *List = dyn_cast<InitListExpr>(E)) {
-    const InitListExpr *Written =
-        List->isSemanticForm() && List->getSyntacticForm()
-            ? List->getSyntacticForm()
-            : List;
     // The syntactic and semantic forms share the evaluated expressions.
     const InitListExpr *Meant =
-        Written->getSemanticForm() ? Written->getSemanticForm() : List;
+        List->isSemanticForm() ? List : List->getSemanticForm();
     for (const Expr *Init : Meant->inits())
       if (Init && !isa<ImplicitValueInitExpr>(Init) && !isa<NoInitExpr>(Init))
         value(Init);

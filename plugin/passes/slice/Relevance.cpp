@@ -4,28 +4,14 @@
 #include "passes/slice/Relevance.h"
 #include "analysis/effects/PointsTo.h"
 #include "support/Compat.h"
+#include "support/Formats.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
-#include "llvm/Support/Regex.h"
 #include <optional>
 
 using namespace clang;
 
 namespace transver::slice {
-
-/// Returns true if \p Call of an output function may write through `%n`.
-static bool mayStoreCount(const CallExpr &Call) {
-  const FunctionDecl &F = *Call.getDirectCallee();
-  if (!F.getName().contains("printf"))
-    return false;
-  static const llvm::Regex Count("%[^a-zA-Z]*[hlLqjztZI]*n");
-  const unsigned At = F.getNumParams() - 1;
-  const auto *Format =
-      F.isVariadic() && At < Call.getNumArgs()
-          ? dyn_cast<StringLiteral>(Call.getArg(At)->IgnoreParenCasts())
-          : nullptr;
-  return !Format || Count.match(Format->getBytes());
-}
 
 /// Translates a program into implications between the facts of Relevance.
 class RuleBuilder {
@@ -393,8 +379,8 @@ void RuleBuilder::addExternalCall(const CallExpr &Call, Fact Kept) {
       Rules.add(Kept, AnyMemory);
     break;
   case External::Output:
-    return mayStoreCount(Call) ? addUnknownEffect(Kept)
-                               : addRead(Kept, {AllMemory});
+    return outputMayWrite(Call) ? addUnknownEffect(Kept)
+                                : addRead(Kept, {AllMemory});
   default:
     if (Opts.SliceKeepsLoops)
       addCheck(Always, Kept);

@@ -35,9 +35,9 @@ std::string canonicalText(StringRef Text) {
       Space = true;
       continue;
     }
-    // Keep a space where it separates tokens, as in `a b` and `+ +`.
+    // Keep a space where it separates tokens, as in `a b`, `+ +` and `/ *`.
     if (Space && !Out.empty() &&
-        ((IsWord(Out.back()) && IsWord(C)) ||
+        ((IsWord(Out.back()) && IsWord(C)) || (Out.back() == '/' && C == '*') ||
          (Out.back() == C && StringRef("+-&|<>=").contains(C))))
       Out += ' ';
     Space = false;

@@ -274,7 +274,7 @@ ExprInfo ExpressionWalk::visitParts(const Expr *E, Use U, bool &Effect) {
       if (const auto *Sub = dyn_cast_or_null<Expr>(Child))
         I.join(visit(Sub, U.used(true)));
     I.Depth += isa<CallExpr>(E);
-    Effect = isa<CallExpr, VAArgExpr, AtomicExpr>(E);
+    Effect |= isa<CallExpr, VAArgExpr, AtomicExpr>(E);
   }
   return I;
 }

@@ -92,7 +92,7 @@ static void fuzzBuild() {
        {"build.ninja", "Makefile", "cmake_install.cmake", "CMakeCache.txt"})
     writeAs(Name);
   const CompileCommand Command{
-      program(), {}, {"cc"}, Scratch.file(""), Scratch.file("a.o")};
+      program(), {}, {"cc"}, Scratch.file(""), {}, Scratch.file("a.o"), {}};
   BuildSystem(Command.Directory, Command).targetsOf(Command);
   mayDefine(Bytes, "main");
   implementationMacro(Bytes);

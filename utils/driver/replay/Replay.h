@@ -73,7 +73,7 @@ struct Replayed {
   bool Confirmed = false;
   bool IsRefuted = false; ///< The replay showed no violation.
   /// The execution used an allocation returned by a stub after freeing it
-  /// (runtime/replay/stub-results.h).
+  /// (runtime/replay/transver_rt.c).
   bool IsMisused = false;
   bool IsIncomplete = false; ///< The program could not be built.
   std::string Reason;        ///< Why the alarm is not confirmed.
@@ -116,7 +116,7 @@ public:
   Replayed run(const EngineAlarm &A, bool IsGuess = false);
   /// Returns true if the violation at \p At, which run() confirmed for the
   /// alarm \p A, does not depend on how undefined functions behave, except that
-  /// they return new allocations (runtime/replay/stub-results.h).
+  /// they return new allocations (runtime/replay/transver_rt.c).
   bool isIndependentOfStubs(const EngineAlarm &A, const SourceLine &At);
 
 private:
