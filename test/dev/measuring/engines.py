@@ -56,7 +56,10 @@ def print_table(log):
     entries = [json.loads(line) for line in log.read_text().splitlines()]
     wins = collections.defaultdict(list)
     for entry in entries:
-        if entry["winner"]:
+        if entry["winner"] == STATIC and "--property" in entry["arguments"]:
+            # Each property has its own analysis.
+            wins[f"{STATIC} of {entry['arguments'][entry['arguments'].index('--property') + 1]}"].append(entry)
+        elif entry["winner"]:
             wins[entry["winner"]].append(entry)
     print("| engine | first to decide | lost without it | seconds for the rest, with it | without it |")
     print("|---|---:|---:|---:|---:|")
