@@ -35,15 +35,15 @@ BoundingMember boundingMemberOf(const Expr *Pointer, ASTContext &Context) {
                Cast && !Object && Cast->getCastKind() != CK_LValueToRValue) {
       Pointer = Cast->getSubExpr();
     }
-    while (Object) {
-      if (const auto *Member = dyn_cast<MemberExpr>(Object->IgnoreParens());
-          Member && Member->getType()->isConstantArrayType() &&
-          !isTrailing(Member))
-        return isInLibraryModel(*Member, Context) ||
+    for (bool IsInArray = false; Object;) {
+      const Selection Step = selectionOf(Object);
+      IsInArray |= Step.Field && Object->getType()->isConstantArrayType();
+      if (IsInArray &&
+          (Step.Field ? !isTrailing(*Step.Field) : Step.Whole != nullptr))
+        return isInLibraryModel(*Object, Context) ||
                        perUnit<TaskTest>(Context).IsTask
                    ? BoundingMember()
-                   : BoundingMember{Member, IsAtStart};
-      const Selection Step = selectionOf(Object);
+                   : BoundingMember{Object->IgnoreParens(), IsAtStart};
       Object = Step.Whole;
       Pointer = Step.Pointer;
       IsAtStart = false;

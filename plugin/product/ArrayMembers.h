@@ -6,8 +6,8 @@
 // read from the expression, as _FORTIFY_SOURCE does. weave/discharge/MemberPointers.h
 // finds the calls for which that does not suffice.
 //
-// A trailing array may extend past its struct, and bounds nothing. In a verification
-// task no member does, as SV-COMP defines memory safety by whole objects.
+// A trailing array may extend to the end of the member or element that encloses it.
+// In a verification task no member is a bound, as SV-COMP defines memory safety by whole objects.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,7 +19,8 @@
 namespace transver {
 
 struct BoundingMember {
-  const clang::MemberExpr *Array = nullptr; ///< Null if there is none.
+  /// The array, or what encloses a trailing one. Null if there is none.
+  const clang::Expr *Array = nullptr;
   bool IsAtStart = true; ///< The pointer has no offset into it.
 };
 

@@ -6,9 +6,11 @@
 #include "output/ProgramFacts.h"
 #include "product/Access.h"
 #include "product/ArrayMembers.h"
+#include "product/CallTargets.h"
 #include "product/Nodes.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 
@@ -20,8 +22,11 @@ namespace {
 /// Sorts the pointers into members by their use.
 class MemberUses {
 public:
-  MemberUses(ASTContext &Context, const MeasuredMembers &Measured)
-      : Context(Context), Measured(Measured) {}
+  MemberUses(UnitCFAs &Unit, const MeasuredMembers &Measured)
+      : Context(Unit.Context), Measured(Measured),
+        TakesLibraryFunction(llvm::any_of(
+            Unit.calls().takenFunctions(),
+            [](const FunctionDecl *F) { return !hasOwnBody(*F); })) {}
 
   void visitAll(const Stmt *Body) {
     llvm::DenseSet<const Stmt *> Values;
@@ -38,20 +43,30 @@ public:
     });
   }
 
-  /// Returns true if \p Argument has a type that an escaped pointer may have.
+  /// Returns false if \p Argument is the address of a variable, or points to the whole
+  /// struct of an escaped member.
   bool mayBeEscaped(const Expr *Argument) const {
+    const Expr *Object = addressedBy(*Argument->IgnoreParenCasts());
     const QualType To = pointeeOf(Argument);
-    return To->isVoidType() || To->isCharType() ||
-           llvm::any_of(Escaped, [&](const auto &Each) {
-             return Context.hasSameUnqualifiedType(To, pointeeOf(Each.first)) ||
-                    Context.hasSameUnqualifiedType(
-                        To, Context.getBaseElementType(Each.second->getType()));
-           });
+    return !(Object && variableOf(Object)) &&
+           (!To->isRecordType() ||
+            llvm::none_of(Escaped, [&](const auto &Each) {
+              return Context.hasSameUnqualifiedType(
+                  To, selectionOf(Each.second).wholeType());
+            }));
+  }
+  /// Returns true if the library may follow the pointers at \p Argument, as in an iovec.
+  bool mayHoldPointers(const Expr *Argument) const {
+    const QualType To = Argument->getType()->getPointeeType();
+    return !To->isIncompleteType() && !To->isFunctionType() &&
+           holdsPointer(To, Context) &&
+           (Context.getFILEType().isNull() ||
+            !Context.hasSameUnqualifiedType(To, Context.getFILEType()));
   }
 
   const Expr *Unmeasured = nullptr;
   /// The pointers that are stored, passed to the program or returned, with their members.
-  std::vector<std::pair<const Expr *, const MemberExpr *>> Escaped;
+  std::vector<std::pair<const Expr *, const Expr *>> Escaped;
   /// The library's pointer arguments that name no member.
   std::vector<const Expr *> Arguments;
 
@@ -64,17 +79,23 @@ private:
   }
 
   /// Returns the member of \p Pointer, unless an enclosing expression has used it.
-  const MemberExpr *consume(const Expr *Pointer) {
-    const MemberExpr *Array = boundingMemberOf(Pointer, Context).Array;
+  const Expr *consume(const Expr *Pointer) {
+    const Expr *Array = boundingMemberOf(Pointer, Context).Array;
     return Array && Used.insert(Array).second ? Array : nullptr;
   }
 
   /// Parents must be visited before their children.
   void visit(const Expr *E) {
-    if (const MemberExpr *Array = consume(E))
+    if (const Expr *Array = consume(E))
       Escaped.emplace_back(E, Array);
     if (const auto *Call = dyn_cast<CallExpr>(E); Call && callsLibrary(*Call)) {
       visitLibraryCall(*Call);
+    } else if (Call && !Call->getDirectCallee() && TakesLibraryFunction) {
+      for (const Expr *Argument : Call->arguments())
+        if (boundingMemberOf(Argument, Context).Array)
+          Unmeasured = Argument;
+        else if (Argument->getType()->isPointerType())
+          Arguments.push_back(Argument);
     } else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E)) {
       consume(Element->getBase());
     } else if (const auto *B = dyn_cast<BinaryOperator>(E);
@@ -96,7 +117,7 @@ private:
     if (Effect == External::Frees || Effect == External::Resizes)
       return;
     for (const Expr *Argument : Call.arguments()) {
-      const MemberExpr *Array = consume(Argument);
+      const Expr *Array = consume(Argument);
       if (!Array && Argument->getType()->isPointerType() &&
           !isa<clang::StringLiteral>(Argument->IgnoreParenCasts()))
         Arguments.push_back(Argument);
@@ -112,6 +133,7 @@ private:
 
   ASTContext &Context;
   const MeasuredMembers &Measured;
+  const bool TakesLibraryFunction;
   MeasuredMembers Used;
   llvm::DenseSet<const Stmt *> Discarded; ///< Their values are at most tested.
 };
@@ -139,7 +161,7 @@ void addMeasuredMembers(const Site &S, ASTContext &Context,
 
 const Expr *findUnboundedArgument(UnitCFAs &Unit,
                                   const MeasuredMembers &Measured) {
-  MemberUses Uses(Unit.Context, Measured);
+  MemberUses Uses(Unit, Measured);
   const auto Visit = [&](const Decl *D) {
     const auto *V = dyn_cast<VarDecl>(D);
     const auto *F = dyn_cast<FunctionDecl>(D);
@@ -159,10 +181,21 @@ const Expr *findUnboundedArgument(UnitCFAs &Unit,
       Owners |= Pointers->targets(Each.first);
   else
     Pointers.reset();
-  for (const Expr *Argument : Uses.Arguments)
-    if ((!Pointers || Pointers->targets(Argument).intersects(Owners)) &&
-        Uses.mayBeEscaped(Argument))
+  for (const Expr *Argument : Uses.Arguments) {
+    const bool IsFollowed = Uses.mayHoldPointers(Argument);
+    if (!IsFollowed && !Uses.mayBeEscaped(Argument))
+      continue;
+    if (!Pointers)
       return Argument;
+    PointsTo::Objects Reached;
+    for (const PointsTo::Object Target : Pointers->targets(Argument))
+      if (IsFollowed)
+        Pointers->addReachable(Target, Reached);
+      else
+        Reached.set(Target);
+    if (Reached.intersects(Owners))
+      return Argument;
+  }
   return nullptr;
 }
 

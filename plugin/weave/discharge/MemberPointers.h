@@ -8,7 +8,7 @@
 // variable, a parameter or memory.
 //
 // For the latter it uses points-to sets, which do not tell the members of an object
-// apart. Without them, every pointer of a fitting type is suspect.
+// apart. Without them, every pointer that could lie in a member is suspect.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,7 +20,7 @@
 
 namespace transver {
 
-using MeasuredMembers = llvm::DenseSet<const clang::MemberExpr *>;
+using MeasuredMembers = llvm::DenseSet<const clang::Expr *>;
 
 /// Adds the members that ROOM measures at \p S to \p Measured.
 void addMeasuredMembers(const Site &S, clang::ASTContext &Context,

@@ -125,7 +125,7 @@ struct UnitWeave {
   bool HasConfigurations = false;
   std::vector<Gap> Gaps = {};
   /// The array members whose bounds a site checks (discharge/MemberPointers.h).
-  llvm::DenseSet<const clang::MemberExpr *> MeasuredMembers{};
+  llvm::DenseSet<const clang::Expr *> MeasuredMembers{};
   /// True if the output shares ghost state with other units (OtherUnits.h).
   bool IsOpen = false;
   /// The source text of each automaton that the user wrote.

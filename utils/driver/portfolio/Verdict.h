@@ -6,8 +6,8 @@
 // (for a violation). Otherwise the verdict is `unknown`, with the
 // transformation's reason.
 //
-// decide() is the only function that combines answers. Later steps, such as the
-// test for vacuity, can only withdraw a verdict. A query may have several
+// decide() is the only function that combines answers. Later, the test for
+// vacuity may withdraw a proof, and the cross-check may refute it. A query may have several
 // properties, and prove some of them; verdictOn() reads off each one.
 //
 //===----------------------------------------------------------------------===//
