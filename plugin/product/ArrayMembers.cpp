@@ -8,6 +8,7 @@
 #include "support/ModelCode.h"
 #include "support/PerUnit.h"
 #include "support/ast/LValue.h"
+#include "clang/Basic/SourceManager.h"
 
 using namespace clang;
 

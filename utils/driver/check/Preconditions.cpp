@@ -294,7 +294,9 @@ public:
 
 private:
   double left() const { return secondsLeft({Within.Deadline}); }
-  bool isOutOfWork() const { return Searches >= Within.Work.Refinements; }
+  bool isOutOfWork() const {
+    return Searches + Queries >= Within.Work.Refinements;
+  }
   std::vector<Precondition> all() const {
     std::vector<Precondition> All = Known;
     All.insert(All.end(), Preconditions.begin(), Preconditions.end());
@@ -347,7 +349,7 @@ private:
   /// The function itself is at fault: no call of it returns without a
   /// violation.
   bool IsOwn = false;
-  size_t Searches = 0;
+  size_t Searches = 0, Queries = 0;
   /// After this many failing calls have been found, check whether every call of
   /// the function has a violation.
   static constexpr size_t MaxBefore = 3;
@@ -394,6 +396,7 @@ void PreconditionSearch::settle() {
 
 /// Runs the portfolio under the current preconditions.
 int PreconditionSearch::runQuery() {
+  ++Queries;
   for (const std::string &Path : listDirectory(Dir.path()))
     if (!is_contained(Before, Path) && sys::fs::remove(Path))
       (void)sys::fs::remove_directories(Path);
