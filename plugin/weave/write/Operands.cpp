@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/write/Operands.h"
+#include "analysis/effects/DefUse.h"
 #include "support/Types.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
