@@ -153,6 +153,9 @@ add_library(automaton OBJECT ${AUTOMATON_SOURCES} ${EMBEDDED})
 precompile(automaton ${LLVM_HEADERS})
 by_folder(automaton ${AUTOMATON_SOURCES})
 optimize_lightly(automaton)
+# The description of the C library alone, for the loop prover and the hang detector.
+add_library(library-table STATIC plugin/shared/LibraryTable.cpp plugin/shared/Wildcards.cpp ${EMBEDDED})
+add_dependencies(library-table automaton)
 
 # The plugin leaves LLVM's and Clang's symbols undefined and uses those of the clang that loads it; linking them
 # again would register their command-line options twice. `-z now` turns a missing symbol into a load-time error.

@@ -32,9 +32,6 @@ struct EmbeddedAutomaton {
 
 extern const EmbeddedAutomaton EmbeddedAutomata[];
 extern const unsigned EmbeddedAutomataCount;
-/// The embedded contents of automata/library.txt, which describes the functions
-/// of the C library (support/Library.h).
-extern const char EmbeddedLibrary[];
 
 /// Returns the search path for automata: $TRANSVER_AUTOMATA, then
 /// ../share/transver/automata relative to the directory of Binary (the driver

@@ -274,7 +274,10 @@ static bool linkAndWeave(Job &J, Options Then, ModelLibrary &W,
 bool Job::linkModels() {
   // Do not link models of these functions: the verification engines, the real
   // library and the automata all handle them exactly, without a loop.
-  llvm::SmallVector<StringRef, 16> Without = {"memcpy", "memmove", "memset"};
+  llvm::SmallVector<StringRef, 16> Without;
+  for (const std::string &Name : functionsOf(External::Fills))
+    if (has(Name, Trait::IsBuiltIntoCBMC))
+      Without.push_back(Name);
   for (const Decl *D : Context->getTranslationUnitDecl()->decls())
     if (hasSignificantAsmLabel(*D))
       Without.push_back(cast<NamedDecl>(D)->getName());
@@ -282,7 +285,9 @@ bool Job::linkModels() {
   // abstraction only needs to know that these functions write to their
   // arguments.
   if (Opts.LoopAbstraction != LoopAbstractionKind::None)
-    Without.append(std::begin(FormattedInput), std::end(FormattedInput));
+    for (const auto &Each : Context->Idents)
+      if (scansInput(Each.getKey()))
+        Without.push_back(Each.getKey());
   std::vector<std::string> Macros = getModelMacros(*this);
   const auto IsNamed = [&](StringRef Name) {
     return isReferencedIn(*Context, Name);

@@ -92,10 +92,9 @@ StringRef describeImpreciseStmt(const Stmt &S, const ASTContext &Context) {
           V && !describeImpreciseVariable(*V).empty())
         return describeImpreciseVariable(*V);
   if (const auto *Call = dyn_cast<CallExpr>(&S);
-      Call && Call->getDirectCallee())
-    for (StringRef Prefix : {"malloc_usable_size", "argz_", "envz_"})
-      if (compat::startsWith(Call->getDirectCallee()->getName(), Prefix))
-        return "an allocation that the library extends";
+      Call && Call->getDirectCallee() &&
+      has(*Call->getDirectCallee(), Trait::ExtendsAllocation))
+    return "an allocation that the library extends";
   if (!isa<CastExpr, UnaryOperator>(S) ||
       !cast<Expr>(S).getType()->isPointerType())
     return "";

@@ -24,12 +24,6 @@ StringRef identifierOf(const NamedDecl &D) {
   return D.getIdentifier() ? D.getName() : StringRef();
 }
 
-bool startsWithAny(StringRef Name, ArrayRef<StringRef> Prefixes) {
-  return llvm::any_of(Prefixes, [&](StringRef Prefix) {
-    return compat::startsWith(Name, Prefix);
-  });
-}
-
 void appendUnique(std::vector<std::string> &List, StringRef Value) {
   if (!llvm::is_contained(List, Value))
     List.push_back(Value.str());
@@ -160,7 +154,7 @@ public:
   bool VisitCallExpr(CallExpr *Call) override {
     // A call is visited before the references in its arguments.
     Callee = Call->getCallee()->IgnoreParenImpCasts();
-    if (calls(*Call, "srand") && Call->getNumArgs() == 1)
+    if (calls(*Call, Trait::SeedsRandom) && Call->getNumArgs() == 1)
       markSeeds(*Call->getArg(0));
     if (const FunctionDecl *F = Call->getDirectCallee();
         F && !hasOwnBody(*F) && has(*F, Trait::SeedsRandom) &&
@@ -191,6 +185,10 @@ private:
     const FunctionDecl *F = Call.getDirectCallee();
     return F && identifierOf(*F) == Name && !hasOwnBody(*F);
   }
+  static bool calls(const CallExpr &Call, Trait T) {
+    const FunctionDecl *F = Call.getDirectCallee();
+    return F && has(*F, T) && !hasOwnBody(*F);
+  }
 
   static bool isVolatile(QualType T) {
     const RecordDecl *Record = T->getAsRecordDecl();
@@ -215,7 +213,7 @@ private:
   void markSeeds(const Expr &Seed) {
     const Expr *E = Seed.IgnoreParenCasts();
     if (const auto *Call = dyn_cast<CallExpr>(E)) {
-      if (calls(*Call, "time") && Call->getNumArgs() == 1 &&
+      if (calls(*Call, Trait::ReadsClock) && Call->getNumArgs() == 1 &&
           Call->getArg(0)->IgnoreParenCasts()->isNullPointerConstant(
               Context, Expr::NPC_NeverValueDependent))
         Seeds.insert(Call->getCallee()->IgnoreParenImpCasts());
@@ -240,20 +238,16 @@ private:
     Facts.CallsMain |= Name == "main";
     Facts.CallsRealLibrary |= compat::startsWith(Name, "__model_real_");
     Facts.ReportsPreconditions |= Name == "__transver_need";
-    Facts.UsesTime |= Name == "time" && !Seeds.count(&Use);
+    Facts.UsesTime |= has(Name, Trait::ReadsClock) && !Seeds.count(&Use);
     Facts.HasThreads |= has(Name, Trait::StartsThreads);
-    Facts.SetsMutexType |= Name == "pthread_mutexattr_settype";
+    Facts.SetsMutexType |= has(Name, Trait::SetsMutexType);
     Facts.MayBlock |=
-        has(Name, Trait::Waits) &&
-        startsWithAny(Name, {"pthread_", "mtx_", "cnd_", "thrd_"});
-
-    const StringRef WaitFunctions[] = {"sem_wait", "sem_trywait",
-                                       "sem_timedwait", "pthread_barrier_wait"};
-    if (Facts.WaitFunction.empty() && llvm::is_contained(WaitFunctions, Name) &&
+        has(Name, Trait::Waits) && has(Name, Trait::IsInThreadLibrary);
+    if (Facts.WaitFunction.empty() && has(Name, Trait::WaitsForCount) &&
         isInProgram(Use))
       Facts.WaitFunction = Name.str();
     if ((has(Name, External::Frees) || has(Name, External::Resizes) ||
-         Name == "reallocarray") &&
+         has(Name, Trait::ResizesArray)) &&
         isInProgram(Use))
       Facts.Frees = true;
     Facts.Allocates |=
@@ -329,7 +323,7 @@ reported::ProgramFacts combineFacts(const reported::ProgramFacts &Input,
 bool runsOutsideMain(const Decl &D) {
   // The library's error() calls this hook, but its model does not.
   if (const auto *V = dyn_cast<VarDecl>(&D);
-      V && identifierOf(*V) == "error_print_progname")
+      V && has(identifierOf(*V), Trait::HoldsCallback))
     return V->hasInit() || V->isReferenced();
   const auto *Section = D.getAttr<SectionAttr>();
   return D.hasAttr<ConstructorAttr>() || D.hasAttr<DestructorAttr>() ||

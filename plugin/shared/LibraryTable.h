@@ -1,10 +1,11 @@
-//===- LibraryTable.h - Parser of automata/library.txt ----------*- C++ -*-===//
+//===- LibraryTable.h - The description of the C library --------*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
 // automata/library.txt classifies external functions by name. Each entry is a
 // line `CLASS: NAME...`, continued on indented lines. A class is either an
 // effect, of which a function has one, or a trait, of which it has any number.
-// The plugin and the driver both read the file through this table.
+// Every part of TransVer asks this table what a library function does, and
+// assumes any effect where it has no answer.
 //
 //===----------------------------------------------------------------------===//
 
@@ -42,10 +43,12 @@ public:
   }
 
   std::optional<External> getEffect(llvm::StringRef Name) const;
+  /// Returns the traits that list \p Name itself, not a pattern that matches it.
   llvm::ArrayRef<Trait> getTraits(llvm::StringRef Name) const;
+  bool has(llvm::StringRef Name, Trait T) const;
 
-  /// Returns the functions of a class in file order. add() invalidates the
-  /// result.
+  /// Returns the functions and patterns of a class in file order. add()
+  /// invalidates the result.
   llvm::ArrayRef<std::string> getFunctions(External E) const {
     return ByEffect[unsigned(E)];
   }
@@ -71,8 +74,33 @@ private:
   llvm::StringMap<External> Effects;
   llvm::StringMap<llvm::SmallVector<Trait, 4>> Traits;
   std::vector<std::vector<std::string>> ByEffect, ByTrait;
+  /// The entries of each trait that contain `*`, separated by spaces.
+  std::vector<std::string> Patterns;
   llvm::StringSet<> UserSpecified;
 };
+
+/// The contents of automata/library.txt.
+extern const char EmbeddedLibrary[];
+
+/// Returns the table of this process, which starts as the built-in file.
+LibraryTable &libraryTable();
+
+/// The prefix of scanf functions specialized to one format
+/// (passes/link/ScanfCalls.h). The original name and a number follow it.
+constexpr char ByFormat[] = "__model_by_format_";
+
+/// Returns the name under which the table lists \p Name. Removes the
+/// decorations that headers and the compiler add (`__builtin___memcpy_chk`,
+/// `__isoc99_scanf`) and those of the library models (`__model_real_strtod`).
+llvm::StringRef withoutBuiltin(llvm::StringRef Name);
+
+/// These accept a decorated name.
+bool has(llvm::StringRef Name, External E);
+bool has(llvm::StringRef Name, Trait T);
+
+template <typename Class> llvm::ArrayRef<std::string> functionsOf(Class C) {
+  return libraryTable().getFunctions(C);
+}
 
 } // namespace transver
 

@@ -125,7 +125,7 @@ struct PercentNFinder final : UserCodeVisitor {
     const FunctionDecl *F = Call->getDirectCallee();
     const StringRef Name =
         F && F->getIdentifier() && !hasOwnBody(*F) ? F->getName() : "";
-    if (Name.contains("scanf")) {
+    if (has(Name, Trait::TakesScanfFormat)) {
       for (const Expr *Argument : Call->arguments())
         ScanfArguments.insert(Argument->IgnoreParenImpCasts());
       return true;
@@ -137,8 +137,8 @@ struct PercentNFinder final : UserCodeVisitor {
     // In the va_list variants, the format is the second to last parameter.
     const unsigned Named = F ? F->getNumParams() : 0;
     const bool IsList = F && !F->isVariadic();
-    if (!F || Name.contains("printf") || Name.contains("syslog") ||
-        Name.contains("warn") || compat::startsWith(Name.ltrim('v'), "err"))
+    if (!F || has(Name, Trait::TakesPrintfFormat) ||
+        has(Name, Trait::LogsWithFormat))
       HasDynamicFormat |= !IsLiteral(Named - 1 - IsList);
     for (unsigned I = Named; I < Call->getNumArgs(); ++I) {
       const QualType To =
@@ -187,7 +187,7 @@ bool outputMayWrite(const CallExpr &Call) {
   const FunctionDecl &F = *Call.getDirectCallee();
   if (F.isVariadic())
     return printfMayWrite(Call);
-  return F.getName().contains("printf") && mayUsePercentN(F.getASTContext());
+  return has(F, Trait::TakesPrintfFormat) && mayUsePercentN(F.getASTContext());
 }
 
 bool parsePrintfFormat(StringRef Format, const ASTContext &Context,

@@ -13,16 +13,6 @@ namespace transver {
 /// string if there is none.
 llvm::StringRef inputName(clang::QualType T);
 
-/// The scanf family. Most analyses approximate these functions as writing
-/// arbitrary values through their arguments.
-inline const llvm::StringRef FormattedInput[] = {
-    "scanf",           "fscanf",         "__isoc99_scanf",
-    "__isoc99_fscanf", "__isoc23_scanf", "__isoc23_fscanf"};
-
-/// The prefix of scanf functions specialized to one format
-/// (passes/link/ScanfCalls.h). The original name and a number follow it.
-constexpr char ByFormat[] = "__model_by_format_";
-
 /// The generated function that calls a signal's handler
 /// (passes/link/Signals.h).
 constexpr char CallOfHandlers[] = "__model_call_handler";

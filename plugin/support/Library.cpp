@@ -3,11 +3,7 @@
 
 #include "support/Library.h"
 #include "automaton/DiagnosticSink.h"
-#include "automaton/Embedded.h"
-#include "shared/LibraryTable.h"
-#include "shared/ModelLimits.h"
 #include "support/Compat.h"
-#include "support/Inputs.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/ast/Visitor.h"
@@ -20,52 +16,23 @@ using namespace clang;
 namespace transver {
 namespace {
 
-LibraryTable &table() {
-  static LibraryTable Table(EmbeddedLibrary);
-  return Table;
-}
-
 /// The cached result of programEnds(); empty until its first call.
 std::vector<std::string> &cachedProgramEnds() {
   static std::vector<std::string> Names;
   return Names;
 }
 
-llvm::ArrayRef<Trait> traitsOf(StringRef Name) {
-  return table().getTraits(withoutBuiltin(Name));
-}
-
 } // namespace
-
-StringRef withoutBuiltin(StringRef Name) {
-  if (compat::startsWith(Name, "__builtin_") && table().getEffect(Name))
-    return Name;
-  Name.consume_front("__builtin_");
-  StringRef Plain = Name;
-  if (compat::startsWith(Name, ModelLimitPrefix))
-    return ModelLimitPrefix.drop_back();
-  if (Plain.consume_front(ByFormat))
-    return Plain.rtrim("0123456789").rtrim('_');
-  if (Plain.consume_front("__model_real_") ||
-      Plain.consume_front("__isoc99_") || Plain.consume_front("__isoc23_") ||
-      (Plain.consume_front("__") && Plain.consume_back("_chk")))
-    return Plain;
-  // Linking appends a number to the static helpers of the models.
-  if (StringRef Stem = Name.rtrim("0123456789");
-      compat::startsWith(Name, "__model_") && Stem.consume_back("__"))
-    return Stem;
-  return Name;
-}
 
 LibraryError addLibrary(StringRef Text) {
   cachedProgramEnds().clear();
-  std::optional<LibraryTable::Error> Error = table().add(Text);
+  std::optional<LibraryTable::Error> Error = libraryTable().add(Text);
   if (!Error)
     return {};
   if (Error->IsUnknownClass) {
     std::vector<StringRef> Classes(std::begin(EffectKeywords),
                                    std::end(EffectKeywords));
-    llvm::append_range(Classes, table().getTraitKeywords());
+    llvm::append_range(Classes, libraryTable().getTraitKeywords());
     Error->Message += didYouMean(nearestWord(Error->Token, Classes));
   }
   const unsigned Begin = Error->Token.data() - Text.data();
@@ -77,46 +44,27 @@ External externalOf(const FunctionDecl &F) {
     return External::Stateful;
   StringRef Name = F.getName();
   if (compat::startsWith(Name, "__VERIFIER_nondet"))
-    return table()
+    return libraryTable()
         .getEffect("__VERIFIER_nondet")
         .value_or(F.getReturnType()->isVoidType() ? External::Stateful
                                                   : External::Fresh);
-  return table()
+  return libraryTable()
       .getEffect(withoutBuiltin(Name))
       .value_or(F.isNoReturn() ? External::NoReturn : External::Stateful);
 }
 
-llvm::ArrayRef<std::string> functionsOf(External E) {
-  return table().getFunctions(E);
-}
-
-llvm::ArrayRef<std::string> functionsOf(Trait T) {
-  return table().getFunctions(T);
-}
-
-bool has(StringRef Name, External E) {
-  return table().getEffect(withoutBuiltin(Name)) == E;
-}
-
 bool isKnown(StringRef Name) {
-  return table().getEffect(withoutBuiltin(Name)).has_value();
+  return libraryTable().getEffect(withoutBuiltin(Name)).has_value();
 }
 
 bool isNamed(StringRef Name) {
-  return isKnown(Name) || llvm::any_of(traitsOf(Name), [](Trait T) {
-           return T < Trait::Stateless;
-         });
+  return isKnown(Name) ||
+         llvm::any_of(libraryTable().getTraits(withoutBuiltin(Name)),
+                      [](Trait T) { return T < Trait::Stateless; });
 }
 
-bool isUserSpecified(StringRef Name) { return table().isUserSpecified(Name); }
-
-bool has(StringRef Name, Trait T) {
-  if (T == Trait::DiscardsExecutions &&
-      (Name.contains("assume") || has(Name, Trait::Assumes)))
-    return true;
-  return llvm::any_of(traitsOf(Name), [&](Trait Its) {
-    return Its == T || (T == Trait::NoCapture && Its == Trait::IsDeterministic);
-  });
+bool isUserSpecified(StringRef Name) {
+  return libraryTable().isUserSpecified(Name);
 }
 
 bool has(const FunctionDecl &F, Trait T) {
@@ -151,7 +99,7 @@ llvm::ArrayRef<std::string> programEnds() {
   std::vector<std::string> &All = cachedProgramEnds();
   if (All.empty())
     for (Trait T : {Trait::Exits, Trait::Aborts})
-      llvm::append_range(All, table().getFunctions(T));
+      llvm::append_range(All, functionsOf(T));
   return All;
 }
 
@@ -160,10 +108,10 @@ std::optional<Trait> traitNamed(StringRef Spelled) {
     return Pattern == (Keyword == '-' ? '_' : llvm::toUpper(Keyword));
   };
   if (Spelled.contains('_') && Spelled[0] >= 'A' && Spelled[0] <= 'Z')
-    for (const StringRef &Name : table().getTraitKeywords())
+    for (const StringRef &Name : libraryTable().getTraitKeywords())
       if (std::equal(Name.begin(), Name.end(), Spelled.begin(), Spelled.end(),
                      IsSame))
-        return Trait(&Name - table().getTraitKeywords().data());
+        return Trait(&Name - libraryTable().getTraitKeywords().data());
   return std::nullopt;
 }
 
@@ -200,12 +148,15 @@ bool hasUnknownMemoryEffects(const FunctionDecl &F) {
          F.getASTContext().getSourceManager().isInSystemHeader(
              F.getFirstDecl()->getLocation()) &&
          !has(F, Trait::NoCapture) && !has(F, Trait::StartsAsyncCode) &&
-         !has(F, Trait::OrdersThreads) &&
-         !compat::startsWith(F.getName(), "pthread_") &&
+         !has(F, Trait::OrdersThreads) && !has(F, Trait::IsInThreadLibrary) &&
          !compat::startsWith(F.getName(), "__") &&
          llvm::any_of(F.parameters(), [](const ParmVarDecl *P) {
            return P->getType()->isObjectPointerType();
          });
+}
+
+bool scansInput(StringRef Name) {
+  return has(Name, Trait::Scans) && has(Name, Trait::ConsumesInputIfPositive);
 }
 
 } // namespace transver

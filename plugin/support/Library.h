@@ -15,7 +15,7 @@
 #ifndef TRANSVER_SUPPORT_LIBRARY_H
 #define TRANSVER_SUPPORT_LIBRARY_H
 
-#include "shared/Traits.h"
+#include "shared/LibraryTable.h"
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/ArrayRef.h"
 #include <optional>
@@ -23,11 +23,6 @@
 #include <vector>
 
 namespace transver {
-
-/// Returns the name under which the table lists \p Name. Removes the
-/// decorations that headers and the compiler add (`__builtin___memcpy_chk`,
-/// `__isoc99_scanf`) and those of the library models (`__model_real_strtod`).
-llvm::StringRef withoutBuiltin(llvm::StringRef Name);
 
 /// A syntax error in a library file.
 struct LibraryError {
@@ -42,14 +37,10 @@ LibraryError addLibrary(llvm::StringRef Text);
 /// External::Stateful, or External::NoReturn if it is declared noreturn.
 External externalOf(const clang::FunctionDecl &F);
 
-/// Returns the functions with effect \p E in table order. addLibrary()
-/// invalidates the result.
-llvm::ArrayRef<std::string> functionsOf(External E);
-bool has(llvm::StringRef Name, External E);
 /// Returns true if the table lists an effect for \p Name.
 bool isKnown(llvm::StringRef Name);
 /// Returns true if the table lists an effect or a trait of Traits.def for \p
-/// Name. The traits that only state recording uses do not count.
+/// Name. The traits from Trait::Stateless on do not count.
 bool isNamed(llvm::StringRef Name);
 /// Returns true if a file passed to addLibrary() mentions \p Name.
 bool isUserSpecified(llvm::StringRef Name);
@@ -61,9 +52,10 @@ std::optional<Trait> traitNamed(llvm::StringRef Spelled);
 /// Returns the zero-based index of the argument that \p F frees, or -1.
 int freedArgument(const clang::FunctionDecl &F);
 
-llvm::ArrayRef<std::string> functionsOf(Trait T);
 bool has(const clang::FunctionDecl &F, Trait T);
-bool has(llvm::StringRef Name, Trait T);
+
+/// Returns true if \p Name reads input according to a scanf() format.
+bool scansInput(llvm::StringRef Name);
 
 /// Returns true if code outside the library models refers to an external
 /// function with trait \p T.

@@ -96,19 +96,20 @@ private:
     const auto *F = dyn_cast<FunctionDecl>(Callee.getDecl());
     if (!F || !F->getIdentifier() || hasOwnBody(*F))
       return;
-    StringRef Name = F->getName();
-    Name.consume_back("64");
-    if (Name == "openat" && !Arguments.empty())
+    const auto Is = [&](Trait T) { return has(*F, T); };
+    // A descriptor of a directory may precede the name.
+    if (Is(Trait::OpensWithFlags) && !Arguments.empty() &&
+        Arguments[0]->getType()->isIntegerType())
       Arguments = Arguments.drop_front();
     const auto Argument = [&](unsigned I) {
       return I < Arguments.size() ? Arguments[I]->IgnoreParenImpCasts()
                                   : nullptr;
     };
     const StringRef Mode = literal(Argument(1)).value_or("+");
-    if (isOneOf(Name, {"fopen", "freopen"})) {
+    if (Is(Trait::OpensWithMode)) {
       open(Argument(0), Mode.find_first_of("r+") != StringRef::npos,
            Mode.find_first_of("wa+") != StringRef::npos);
-    } else if (isOneOf(Name, {"open", "openat"})) {
+    } else if (Is(Trait::OpensWithFlags)) {
       constexpr unsigned OnlyReads = 0, OnlyWrites = 1, Both = 2, Access = 3;
       llvm::APSInt Flags;
       const unsigned How =
@@ -116,28 +117,23 @@ private:
               ? Flags.getLimitedValue() & Access
               : Both;
       open(Argument(0), How != OnlyWrites, How != OnlyReads);
-    } else if (isOneOf(Name, {"creat", "truncate"})) {
+    } else if (Is(Trait::OverwritesFile)) {
       open(Argument(0), false, true);
-    } else if (Name == "system") {
-      open(nullptr, false, true);
-    } else if (isOneOf(Name, {"tmpfile", "mkstemp", "mkstemps", "mkostemp",
-                              "memfd_create", "shm_open", "fmemopen",
-                              "open_memstream", "open_wmemstream"})) {
+    } else if (Is(Trait::OpensScratchFile)) {
       open(nullptr, true, true);
-    } else if (Name == "popen") {
-      HasPipe |= !Mode.contains('w');
+    } else if (Is(Trait::RunsCommand)) {
+      HasPipe |= (Arguments.size() > 1 || F->getNumParams() > 1) &&
+                 !Mode.contains('w');
       open(nullptr, false, true);
     }
-    Redirects |= isOneOf(Name, {"freopen", "dup", "dup2", "dup3"});
-    Closes |= Name == "close";
-    Opens |= isOneOf(Name, {"open", "openat"});
+    Redirects |= Is(Trait::RedirectsFile);
+    Closes |= Is(Trait::ClosesDescriptor);
+    Opens |= Is(Trait::OpensWithFlags);
     ReadsStream |= (has(*F, Trait::ConsumesInputUnlessEOF) ||
                     has(*F, Trait::ConsumesInputIfPositive)) &&
                    !(Argument(0) && Argument(0)->getType()->isIntegerType());
-    HasPipe |= isOneOf(Name, {"pipe", "pipe2", "socketpair", "mkfifo",
-                              "mkfifoat", "openpty", "forkpty"});
-    Renames |= isOneOf(Name, {"rename", "renameat", "renameat2", "link",
-                              "linkat", "symlink", "symlinkat"});
+    HasPipe |= Is(Trait::CreatesChannel);
+    Renames |= Is(Trait::RenamesFile);
   }
 
   ASTContext &Context;
@@ -174,8 +170,8 @@ bool readsAndWrites(const Stmt &S) {
                  !(V && (V->getName() == "stdout" || V->getName() == "stderr"));
         });
       } else if (externalOf(*F) == External::Stateful &&
-                 !has(*F, Trait::IsDeterministic) && F->getName() != "feof" &&
-                 F->getName() != "ferror") {
+                 !has(*F, Trait::IsDeterministic) &&
+                 !has(*F, Trait::TestsStream)) {
         Reads |= !has(*F, Trait::HasNoVisibleWrites);
         Writes = true;
       }

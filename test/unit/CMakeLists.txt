@@ -36,6 +36,7 @@ if(TRANSVER_HAS_HANG_DETECTOR)
   # Runs functions both natively and in the hang analyzer's emulator (test/hangs/emulator.test).
   add_executable(compare-emulator ../hangs/Inputs/CompareEmulator.cpp $<TARGET_OBJECTS:hang-machine>)
   target_link_options(compare-emulator PRIVATE -no-pie)
+  target_link_libraries(compare-emulator PRIVATE library-table)
   link_llvm_parts(compare-emulator object x86desc x86disassembler x86info)
   set_target_properties(compare-emulator PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/test)
   add_dependencies(unit-tests compare-emulator)

@@ -16,6 +16,7 @@ target_compile_options(hang-machine PRIVATE -O2)
 # The program waits for the analyzer to start, and relocations take time and memory.
 set_target_properties(hang-machine transver-hang-analyzer PROPERTIES POSITION_INDEPENDENT_CODE OFF)
 target_link_options(transver-hang-analyzer PRIVATE -no-pie)
+target_link_libraries(transver-hang-analyzer PRIVATE library-table)
 link_llvm_parts(transver-hang-analyzer debuginfodwarf object x86desc x86disassembler x86info)
 if(HAS_OWN_LLVM)
   target_link_options(transver-hang-analyzer PRIVATE -static-libstdc++ -static-libgcc)

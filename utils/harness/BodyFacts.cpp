@@ -4,6 +4,7 @@
 #include "harness/BodyFacts.h"
 #include "harness/api/Conventions.h"
 #include "harness/api/Names.h"
+#include "shared/LibraryTable.h"
 #include "shared/Wildcards.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
@@ -114,17 +115,20 @@ private:
   }
 
   bool mayCreateFile(const CallExpr &Call) const {
-    if (!Call.getDirectCallee() || Call.getNumArgs() < 2 ||
-        !matchesAny(calledName(Call),
-                    "fopen fopen64 freopen open open64 openat creat"))
+    const StringRef Name = Call.getDirectCallee() ? calledName(Call) : "";
+    if (has(Name, Trait::OverwritesFile))
+      return true;
+    if (Call.getNumArgs() < 2 ||
+        !(has(Name, Trait::OpensWithMode) || has(Name, Trait::OpensWithFlags)))
       return false;
-    const Expr *Mode = Call.getArg(
-        std::min(1u + (calledName(Call) == "openat"), Call.getNumArgs() - 1));
+    // A descriptor of a directory may precede the name.
+    const Expr *Mode =
+        Call.getArg(std::min(1u + Call.getArg(0)->getType()->isIntegerType(),
+                             Call.getNumArgs() - 1));
     if (const auto *Text = dyn_cast<StringLiteral>(Mode->IgnoreParenImpCasts()))
       return Text->getBytes().find_first_of("wa+") != StringRef::npos;
     Expr::EvalResult Flags;
-    return calledName(Call) == "creat" ||
-           !Mode->EvaluateAsInt(Flags, Context) ||
+    return !Mode->EvaluateAsInt(Flags, Context) ||
            Flags.Val.getInt().getLimitedValue() &
                (O_ACCMODE | O_CREAT | O_TRUNC);
   }

@@ -37,7 +37,7 @@ External effectOfLibraryCall(const CallExpr &Call) {
     if (has(F, Trait::OnlyOutputs))
       Effect = External::Output;
     else if (isStateless(F) || F.getBuiltinID() == Builtin::BI__builtin_va_copy)
-      return F.getName().contains("printf") && outputMayWrite(Call)
+      return has(F, Trait::TakesPrintfFormat) && outputMayWrite(Call)
                  ? External::Stateful
                  : External::Pure;
   }
@@ -81,7 +81,7 @@ accessesOfLibraryCall(const CallExpr &Call) {
     const Expr *Argument = Call.getArg(I);
     const bool IsVariadic = I >= F.getNumParams();
     if (isArgumentList(Argument->IgnoreParenImpCasts()->getType(), Context)) {
-      if (F.getName().contains("printf"))
+      if (has(F, Trait::TakesPrintfFormat))
         Result.push_back({nullptr, Size::Unknown, false});
       continue;
     }
@@ -94,7 +94,7 @@ accessesOfLibraryCall(const CallExpr &Call) {
     const bool IsWrite =
         FillsFirst ? I == 0
                    : Writes && !To.isConstQualified() &&
-                         !(IsVariadic && F.getName().contains("printf"));
+                         !(IsVariadic && has(F, Trait::TakesPrintfFormat));
     Size Extent = Size::Unknown;
     if (IsCounted)
       Extent = Size::Counted;
@@ -109,7 +109,7 @@ accessesOfLibraryCall(const CallExpr &Call) {
             ? dyn_cast<clang::StringLiteral>(
                   Call.getArg(F.getNumParams() - 1)->IgnoreParenCasts())
             : nullptr;
-    if (IsVariadic && F.getName().contains("scanf") &&
+    if (IsVariadic && has(F, Trait::TakesScanfFormat) &&
         (To->isCharType() || !Format || Format->getCharByteWidth() != 1 ||
          llvm::any_of(ArrayRef<StringRef>({"ls", "lc", "l[", "S", "C"}),
                       [&](StringRef Wide) {
@@ -134,11 +134,8 @@ bool isInlineLibraryFunction(const FunctionDecl &F) {
 const FunctionDecl *errnoFunction(const Expr &E) {
   const auto *Call = dyn_cast<CallExpr>(E.IgnoreParens());
   const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-  return F && F->getIdentifier() && !F->hasBody() &&
-                 (F->getName() == "__errno_location" ||
-                  F->getName() == "__errno")
-             ? F
-             : nullptr;
+  return F && !F->hasBody() && has(*F, Trait::ReturnsErrnoAddress) ? F
+                                                                   : nullptr;
 }
 
 bool isArgumentList(QualType T, const ASTContext &Context) {

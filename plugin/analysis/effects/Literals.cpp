@@ -94,8 +94,7 @@ public:
     const bool IsLibrary = F && !hasOwnBody(*F);
     const unsigned Named = F ? F->getNumParams() : 0;
     if (IsLibrary &&
-        (has(*F, Trait::ReturnsString) || F->getNameAsString() == "setlocale" ||
-         StringRef(F->getNameAsString()).contains("nl_langinfo")))
+        (has(*F, Trait::ReturnsString) || has(*F, Trait::ReturnsLocaleString)))
       LibraryStrings.push_back(Call);
     if (IsLibrary && has(*F, Trait::CopiesPrefix) && Call->getNumArgs() > 1) {
       const auto TypeAt = [&](unsigned I) {

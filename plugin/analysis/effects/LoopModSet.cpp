@@ -4,6 +4,7 @@
 #include "analysis/effects/LoopModSet.h"
 #include "product/TypePunning.h"
 #include "support/Compat.h"
+#include "support/Library.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
@@ -420,9 +421,8 @@ void LoopModSet::untrackExternalWrites(const CallExpr &Call) {
 }
 
 bool LoopModSet::keepsCall(const FunctionDecl &F) {
-  StringRef Name = F.getName();
-  Name.consume_front("__builtin_");
-  return Name == "malloc" || Name == "calloc" || Name == "alloca";
+  return (has(F, Trait::SizedBy1) || has(F, Trait::SizedByBoth)) &&
+         has(F, Trait::IsBuiltIntoCBMC);
 }
 
 bool LoopModSet::isUntracked(const Expr *E) {

@@ -76,7 +76,7 @@ public:
     if (F->getBuiltinID() == Builtin::BI__builtin_assume_aligned ||
         (compat::startsWith(Name, "__sync_") &&
          Call->getType()->isPointerType()) ||
-        (StringRef(Name).contains("scanf") && !F->isVariadic()))
+        (has(*F, Trait::TakesScanfFormat) && !F->isVariadic()))
       Found = Call;
     const External Effect = externalOf(*F);
     const bool Copies = has(*F, Trait::CopiesPrefix);

@@ -3,6 +3,7 @@
 
 #include "analysis/effects/PointsTo.h"
 #include "support/Compat.h"
+#include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
@@ -360,7 +361,7 @@ PointsTo::Node PointsTo::call(const CallExpr *Call) {
   // The result of a thread reaches the thread that joins it as if by escaping.
   if (Direct && !Direct->hasBody() && Direct->getIdentifier()) {
     const Node Escaped = Sets.ContentOf[Unknown];
-    if (Direct->getName() == "pthread_create" && Arguments.size() == 4) {
+    if (has(*Direct, Trait::CreatesPthread) && Arguments.size() == 4) {
       const auto *Routine = dyn_cast_or_null<FunctionDecl>(
           Call->getArg(2)->IgnoreParenCasts()->getReferencedDeclOfCallee());
       for (unsigned I : Routine ? Graph.definitionsOf(Graph.nodeOf(*Routine))
@@ -372,7 +373,7 @@ PointsTo::Node PointsTo::call(const CallExpr *Call) {
       }
       if (Routine ? Routine->hasBody() : Calls.takenExternals().empty())
         return NoObjects;
-    } else if (Direct->getName() == "pthread_join" && Arguments.size() == 2) {
+    } else if (has(*Direct, Trait::JoinsPthread) && Arguments.size() == 2) {
       Sets.store(Arguments[1], Escaped);
     } else if (has(*Direct, Trait::ExitsThread) && !Arguments.empty()) {
       Sets.include(Arguments[0], Escaped);

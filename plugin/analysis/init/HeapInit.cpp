@@ -110,7 +110,7 @@ public:
       if (externalOf(*F) == External::Pure ||
           (!Declared.isNull() && Declared->isVoidType() &&
            Declared.isConstQualified() && !has(*F, Trait::CopiesPrefix) &&
-           F->getName() != "bsearch"))
+           !has(*F, Trait::CallsBack)))
         ReadsBytes |= From->isVoidType() || hasPadding(From, Context);
       else
         Passed.insert(Argument->IgnoreParenCasts());

@@ -23,19 +23,19 @@ static StringRef identifierOf(const FunctionDecl &F) {
 
 Sync syncOf(const CallExpr &Call) {
   constexpr unsigned Any = ~0u;
-  static const std::tuple<Trait, Sync, unsigned> KindAndArity[] = {
-      {*traitNamed("CREATES_PTHREAD"), Sync::Create, 4},
-      {*traitNamed("JOINS_PTHREAD"), Sync::Join, 2},
-      {*traitNamed("EXITS_PTHREAD"), Sync::Exit, 1},
-      {*traitNamed("INITIALIZES_LOCK"), Sync::Reset, 2},
-      {*traitNamed("ACQUIRES_LOCK"), Sync::Lock, 1},
-      {*traitNamed("TRIES_LOCK"), Sync::TryLock, 1},
-      {*traitNamed("ACQUIRES_READ_LOCK"), Sync::ReadLock, 1},
-      {*traitNamed("RELEASES_LOCK"), Sync::Unlock, 1},
-      {*traitNamed("WAITS_ON_CONDITION"), Sync::Wait, 2},
-      {*traitNamed("BEGINS_ATOMIC_SECTION"), Sync::BeginAtomic, 0},
-      {*traitNamed("ENDS_ATOMIC_SECTION"), Sync::EndAtomic, 0},
-      {*traitNamed("KEEPS_LOCKS"), Sync::Other, Any},
+  static constexpr std::tuple<Trait, Sync, unsigned> KindAndArity[] = {
+      {Trait::CreatesPthread, Sync::Create, 4},
+      {Trait::JoinsPthread, Sync::Join, 2},
+      {Trait::ExitsPthread, Sync::Exit, 1},
+      {Trait::InitializesLock, Sync::Reset, 2},
+      {Trait::AcquiresLock, Sync::Lock, 1},
+      {Trait::TriesLock, Sync::TryLock, 1},
+      {Trait::AcquiresReadLock, Sync::ReadLock, 1},
+      {Trait::ReleasesLock, Sync::Unlock, 1},
+      {Trait::WaitsOnCondition, Sync::Wait, 2},
+      {Trait::BeginsAtomicSection, Sync::BeginAtomic, 0},
+      {Trait::EndsAtomicSection, Sync::EndAtomic, 0},
+      {Trait::KeepsLocks, Sync::Other, Any},
   };
   if (const FunctionDecl *F = Call.getDirectCallee(); F && !hasOwnBody(*F))
     for (const auto &[Class, Kind, Arity] : KindAndArity)
@@ -77,7 +77,7 @@ static bool hasHiddenEffects(const FunctionDecl &F, const CallExpr &Call) {
   case External::NoReturn:
     return !isNamed(Name);
   case External::Output:
-    return Name.contains("vprintf") || Name.contains("vfprintf");
+    return has(F, Trait::TakesPrintfFormat) && !F.isVariadic();
   case External::Stateful:
     return !has(F, Trait::NoCapture) ||
            llvm::any_of(Call.arguments(), [](const Expr *A) {
@@ -182,14 +182,14 @@ private:
 
   void addLockObject(const Moment &At, const CallExpr &Call,
                      const KnownPointers &Known) {
-    static const Trait Destroys = *traitNamed("DESTROYS_LOCK");
+
     const Sync Kind = syncOf(Call);
     if (Kind != Sync::None && Kind != Sync::Create && Kind != Sync::Exit &&
         Kind != Sync::Join && Call.getNumArgs())
       if (const QualType T = Call.getArg(0)->getType(); T->isPointerType())
         Objects.add(At, Memory.at(Call.getArg(0), Known), T->getPointeeType(),
                     Kind == Sync::Reset ? UseKind::Initialize
-                    : has(*Call.getDirectCallee(), Destroys)
+                    : has(*Call.getDirectCallee(), Trait::DestroysLock)
                         ? UseKind::Destroy
                         : UseKind::Synchronize);
   }
@@ -216,12 +216,11 @@ private:
             Writes.push_back(
                 {Any, S, nullptr, Memory.around(Argument, {}), true});
     }
-    Result.MayRaceOnLock |=
-        namesAny(Unit.Context, *traitNamed("DESTROYS_LOCK")) ||
-        llvm::any_of(Writes, [&](const Access &A) {
-          return !isFree(A) && Memory.escapes(A.Memory) &&
-                 Objects.mayBeTouchedBy(A);
-        });
+    Result.MayRaceOnLock |= namesAny(Unit.Context, Trait::DestroysLock) ||
+                            llvm::any_of(Writes, [&](const Access &A) {
+                              return !isFree(A) && Memory.escapes(A.Memory) &&
+                                     Objects.mayBeTouchedBy(A);
+                            });
   }
 
   /// Collects the flow-insensitive facts, and returns main.
@@ -490,10 +489,9 @@ private:
 
   /// Returns true if \p Call makes a stream use the memory of the program.
   bool lendsBuffer(const FunctionDecl &F, const CallExpr &Call) const {
-    const StringRef Name = identifierOf(F);
-    if (Name == "setbuf" || Name == "setvbuf" || Name == "setbuffer")
+    if (has(F, Trait::LendsBuffer))
       return Call.getNumArgs() > 1 && !isNull(Call.getArg(1));
-    return Name == "fmemopen" || Name.contains("memstream");
+    return has(F, Trait::OpensMemoryStream);
   }
 
   bool callLibrary(const Activation &In, const FunctionDecl &F,
@@ -570,8 +568,7 @@ private:
     };
     const Sync Kind = syncOf(Call);
     if (In.Thread == MainThread)
-      MainKnowsItself |=
-          identifierOf(*Call.getDirectCallee()) == "pthread_self";
+      MainKnowsItself |= has(*Call.getDirectCallee(), Trait::IdentifiesThread);
     else
       OthersJoin |= Kind == Sync::Join;
     addLockObject(momentOf(In, S), Call, In.Known);

@@ -34,7 +34,7 @@ static bool hasAtomicWrite(
   if (!namesAny(Unit, Trait::StartsThreads))
     return false;
   // The atomic sections of library models touch only their own data.
-  if (!namesAny(Unit, *traitNamed("BEGINS_ATOMIC_SECTION")) &&
+  if (!namesAny(Unit, Trait::BeginsAtomicSection) &&
       llvm::none_of(Unit.getTranslationUnitDecl()->decls(), [](const Decl *D) {
         const auto *F = dyn_cast<FunctionDecl>(D);
         return F && F->isReferenced() && races::isAtomicFunction(*F) &&

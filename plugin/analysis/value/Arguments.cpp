@@ -65,7 +65,7 @@ public:
     // Known variadic functions other than scanf() only read their variable
     // arguments.
     const bool ReadsRest = F && F->isVariadic() && isKnown(F->getName()) &&
-                           !F->getName().contains("scanf");
+                           !has(*F, Trait::TakesScanfFormat);
     Writes |=
         ReadsRest && E->getNumArgs() > F->getNumParams() && printfMayWrite(*E);
     for (unsigned I = 0; I < E->getNumArgs(); ++I) {

@@ -66,7 +66,7 @@ bool onlyBorrows(const CallExpr &Call) {
   return (isCallOf(&Call, Trait::NoCapture) || isGetlineCall(&Call)) &&
          !Call.getType()->isPointerType() &&
          !isCallOf(&Call, Trait::StoresEndPointer) &&
-         !Call.getDirectCallee()->getName().contains("printf") &&
+         !isCallOf(&Call, Trait::TakesPrintfFormat) &&
          llvm::none_of(Call.arguments(), [](const Expr *Argument) {
            return Argument->getType()->isFunctionPointerType();
          });

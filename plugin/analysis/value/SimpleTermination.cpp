@@ -571,11 +571,13 @@ private:
       if (mayBeStream(Argument) && !isLoopInvariant(Argument, Loop))
         return false;
     // A descriptor that is closed and opened again gets the same number.
-    const FunctionDecl *Close = functionNamed("close", Context);
+    const bool Closes =
+        llvm::any_of(functionsOf(Trait::ClosesDescriptor), [&](StringRef Each) {
+          return isReferencedIn(Context, Each);
+        });
     const bool TakesNumber =
         Call->getNumArgs() && Call->getArg(0)->getType()->isIntegerType();
-    if ((TakesNumber || (Close && Close->isUsed())) &&
-        !has(Name, Trait::ParsesOption) &&
+    if ((TakesNumber || Closes) && !has(Name, Trait::ParsesOption) &&
         llvm::any_of(Loop.Calls, mayOpenFile))
       return false;
     if (has(Name, Trait::ConsumesInputUnlessEOF))

@@ -174,8 +174,7 @@ bool UnitScan::VisitDeclRefExpr(DeclRefExpr *E) {
   ++Uses[namedVariable(E)];
   if (const auto *F = dyn_cast<FunctionDecl>(E->getDecl())) {
     Getopt.Calls +=
-        has(*F, Trait::ParsesOption) ||
-        (F->getIdentifier() && compat::startsWith(F->getName(), "getopt_long"));
+        has(*F, Trait::ParsesOption) || has(*F, Trait::ReturnsNextOption);
     if (!Named.count(E))
       EscapedFunctions.insert(F->getCanonicalDecl());
     HasUnknownCallbacks |= !Named.count(E) && !hasOwnBody(*F) && !isInModel();

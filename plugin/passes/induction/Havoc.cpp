@@ -9,6 +9,7 @@
 #include "support/Compat.h"
 #include "support/Convert.h"
 #include "support/Inputs.h"
+#include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/ast/Children.h"
@@ -55,8 +56,7 @@ bool ExprEditor::takesInput(const FunctionDecl &F) const {
   // In a library model, a nondeterministic value need not be input, so models
   // signal input by calling InputTaken.
   return Emitter.HasFiniteInput && F.getIdentifier() &&
-         (F.getName() == InputTaken ||
-          llvm::is_contained(FormattedInput, F.getName()) ||
+         (F.getName() == InputTaken || scansInput(F.getName()) ||
           (compat::startsWith(F.getName(), "__VERIFIER_nondet") &&
            !isModelCode(*Current)));
 }
@@ -351,7 +351,7 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
     return Text.problem("a reallocation", Call->getExprLoc());
   if (Emitter.TestsValidity && Effect == External::Frees)
     return arguments(Call);
-  if (Plain == "abs" || Plain == "labs" || Plain == "llabs" ||
+  if (has(F, Trait::ReturnsAbsoluteValue) ||
       (Effect == External::Allocates && LoopModSet::keepsCall(F))) {
     arguments(Call);
     if (const Expr *Count = Emitter.ForSearch && !Emitter.TestsValidity &&
@@ -385,7 +385,7 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
   // Count input as consumed only if the call converts at least one item. Input
   // that does not match the format stays in the stream and could be read
   // forever.
-  if (llvm::is_contained(FormattedInput, Name))
+  if (scansInput(Name))
     return End(c::quote("({ int __transver_v = $0; if (__transver_v > 0) $1--; "
                         "__transver_v; })",
                         Text.nondetLike(Call), InputsLeft));

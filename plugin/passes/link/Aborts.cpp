@@ -20,9 +20,8 @@ namespace transver {
 
 static bool callsAbort(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
-  return F && !F->hasBody() && !Call.getNumArgs() && F->getIdentifier() &&
-         (F->getName() == "abort" ||
-          F->getBuiltinID() == Builtin::BI__builtin_abort) &&
+  return F && !F->hasBody() && !Call.getNumArgs() &&
+         has(*F, Trait::RaisesAbort) &&
          isa<DeclRefExpr>(Call.getCallee()->IgnoreParenImpCasts());
 }
 

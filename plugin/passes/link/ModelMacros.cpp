@@ -233,12 +233,10 @@ bool lendsOnlyStaticBuffers(ASTContext &Context) {
                    Context, Expr::NPC_ValueDependentIsNotNull) !=
                    Expr::NPCK_NotNull;
   };
-  return llvm::all_of(
-      std::initializer_list<StringRef>{"setvbuf", "setbuf", "setbuffer"},
-      [&](StringRef Name) {
-        return !isReferencedIn(Context, Name) ||
-               isOnlyCalledWith(Context, Name, IsStatic);
-      });
+  return llvm::all_of(functionsOf(Trait::LendsBuffer), [&](StringRef Name) {
+    return !isReferencedIn(Context, Name) ||
+           isOnlyCalledWith(Context, Name, IsStatic);
+  });
 }
 
 bool isNameOfZone(const Stmt *S) {

@@ -5,6 +5,7 @@
 #include "support/Compat.h"
 #include "support/Formats.h"
 #include "support/Inputs.h"
+#include "support/Library.h"
 #include "support/ast/Visitor.h"
 
 using namespace clang;

@@ -107,7 +107,7 @@ public:
     Holds |= has(*F, Trait::BlocksSignals);
     StartsThreads |= has(*F, Trait::StartsAsyncCode) && !IsHandling;
     HasExitHandlers |= has(*F, Trait::RegistersExitHandler);
-    UsesErrno |= F->getName() == "__errno_location";
+    UsesErrno |= has(*F, Trait::ReturnsErrnoAddress);
     return true;
   }
 

@@ -10,10 +10,10 @@
 
 #include "cfa/CFA.h"
 #include "passes/link/ModelMacros.h"
+#include "support/Library.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SetVector.h"
-#include "llvm/ADT/StringSwitch.h"
 
 using namespace clang;
 
@@ -83,19 +83,14 @@ public:
     for (unsigned I = 0; I < std::min(Call->getNumArgs(), F->getNumParams());
          ++I)
       allow(Call->getArg(I));
-    const StringRef Name = F->getName();
-    if ((Name == "fclose" || Name == "pclose") && Call->getNumArgs() == 1)
+    if (has(*F, Trait::ClosesStream) && Call->getNumArgs() == 1)
       Closes.emplace_back(Function, Call);
     return true;
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
-    IsSafe &=
-        !F || !F->getIdentifier() ||
-        !llvm::StringSwitch<bool>(F->getName())
-             .Cases("fclose", "pclose", !Callees.count(E))
-             .Cases("freopen", "freopen64", "fcloseall", "endmntent", true)
-             .Default(false);
+    IsSafe &= !F || !(has(*F, Trait::ClosesOtherStreams) ||
+                      (has(*F, Trait::ClosesStream) && !Callees.count(E)));
     return IsSafe;
   }
 
@@ -257,8 +252,7 @@ bool provesNoUseAfterClose(ASTContext &Context) {
   forEachVisited(Context.getTranslationUnitDecl(), [&](const Stmt *S) {
     const auto *Name = dyn_cast<DeclRefExpr>(S);
     const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
-    if (!F || !F->getIdentifier() ||
-        (F->getName() != "fclose" && F->getName() != "pclose"))
+    if (!F || !has(*F, Trait::ClosesStream))
       return;
     const QualType T =
         F->getNumParams() == 1 ? F->getParamDecl(0)->getType() : QualType();

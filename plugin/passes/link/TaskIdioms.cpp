@@ -275,7 +275,7 @@ bool isWorthPruning(ASTContext &Context) {
   forEachVisited(Context.getTranslationUnitDecl(), [&](const Stmt *S) {
     if (const auto *E = dyn_cast<DeclRefExpr>(S))
       if (const IdentifierInfo *Name = E->getDecl()->getIdentifier())
-        HidesUses |= Name->isStr("dlsym") || Name->isStr("dlvsym");
+        HidesUses |= has(Name->getName(), Trait::LooksUpSymbol);
     if (const auto *Asm = dyn_cast<AsmStmt>(S))
       for (const StringRef Section : {"init", "fini", "tors"})
         HidesUses |=

@@ -76,8 +76,7 @@ struct FeatureFinder : UserCodeVisitor, CBMCFeatures {
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const IdentifierInfo *Name = E->getDecl()->getIdentifier();
-    ReadsFloatBits |= Name && (Name->getName().contains("signbit") ||
-                               Name->getName().contains("copysign"));
+    ReadsFloatBits |= Name && has(Name->getName(), Trait::ReadsSignBit);
     return true;
   }
 };

@@ -23,6 +23,7 @@
 #include "passes/lower/Locals.h"
 #include "passes/lower/Pass.h"
 #include "support/Inputs.h"
+#include "support/Library.h"
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include <optional>
@@ -127,7 +128,7 @@ struct GuardEvaluator {
         Call->getNumArgs() == 1 && yields(Call->getArg(0), false);
     if (!F->isDefined(F))
       return !F->hasAttr<AsmLabelAttr>() &&
-             (F->getName() == "abort" || F->getName() == "exit" ||
+             (has(*F, Trait::RaisesAbort) || has(*F, Trait::Exits) ||
               (F->getName() == "__VERIFIER_assume" && GetsZero));
     if (!EntersCalls || !GetsZero || !F->getBody() || F->getNumParams() != 1)
       return false;

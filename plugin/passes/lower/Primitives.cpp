@@ -13,6 +13,7 @@
 #include "passes/lower/Pass.h"
 #include "support/Compat.h"
 #include "support/Inputs.h"
+#include "support/Library.h"
 #include "support/Types.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/SetVector.h"
@@ -28,7 +29,7 @@ constexpr const char *Assume = "__VERIFIER_assume", *Error = "reach_error",
 /// Returns true if \p Name ends the program without running `atexit` handlers.
 /// Verifiers model `exit`, but not these functions.
 bool exitsImmediately(StringRef Name) {
-  return Name == "_exit" || Name == "_Exit" || Name == "quick_exit";
+  return libraryTable().has(Name, Trait::SkipsAtexit);
 }
 
 /// Returns the signature of \p F as declared, with its parameter named `c`.

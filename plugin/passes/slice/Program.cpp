@@ -146,7 +146,7 @@ Program::Program(ASTContext &Context, bool IsAbstract)
          })))
       refuse("code that runs outside of main", D->getLocation());
     if (F && F->isExternallyVisible() && hasOwnBody(*F) &&
-        (F->getName() == "malloc" || F->getName() == "free"))
+        has(*F, Trait::IsReplaceableAllocator))
       refuse("its own allocator", D->getLocation());
     if (!Reachable.count(D) || (F && isErrorFunction(*F)))
       continue;

@@ -341,7 +341,8 @@ void Plan::findResumableFunctions() {
           G && !G->hasBody() && !isPrimitive(*G) &&
           (!Starts.empty() || has(*G, Trait::StartsThreads)) &&
           (has(*G, Trait::OrdersThreads) || has(*G, Trait::Waits) ||
-           has(*G, Trait::StartsAsyncCode) || nameOf(G) == "__errno_location" ||
+           has(*G, Trait::StartsAsyncCode) ||
+           has(*G, Trait::ReturnsErrnoAddress) ||
            (compat::startsWith(nameOf(G), "pthread_") &&
             !nameOf(G).contains("attr_"))))
         refuse(Unit, C.E->getBeginLoc(),

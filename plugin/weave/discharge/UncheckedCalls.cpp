@@ -199,7 +199,7 @@ LocatedReason UncheckedCalls::findKeptLibraryString(
   }
   for (const CallExpr *Call : LibraryCalls)
     if (const FunctionDecl &F = *Call->getDirectCallee();
-        (has(F, Trait::ReturnsString) || F.getName() == "setlocale") &&
+        (has(F, Trait::ReturnsString) || has(F, Trait::ReturnsLocaleString)) &&
         ResultIsUsed.count(F.getCanonicalDecl()) && !OnlyPrinted.count(Call) &&
         (NumCalls[F.getCanonicalDecl()] > 1 || MayWrite()))
       return at(Call, "the result of '" + F.getName() +
@@ -238,7 +238,7 @@ LocatedReason UncheckedCalls::findUncheckedAttribute() const {
     if (F->getBuiltinID() &&
         !Context.getSourceManager().isInSystemHeader(F->getLocation()) &&
         (has(F->getName(), External::Fills) ||
-         F->getName().ltrim('l') == "abs"))
+         has(*F, Trait::ReturnsAbsoluteValue)))
       return LocatedReason("the compiler may use its own '" + F->getName() +
                                "' instead of this definition",
                            F->getLocation(), Context);
@@ -362,12 +362,13 @@ static bool maySuspend(const CallExpr &Call, const ASTContext &Context) {
            (!Call.getArg(I)->EvaluateAsInt(Value, Context) ||
             llvm::is_contained(Values, Value.Val.getInt().getExtValue()));
   };
-  const StringRef Name = Call.getDirectCallee()->getName();
-  if (Name == "fcntl")
+  const FunctionDecl &F = *Call.getDirectCallee();
+  if (has(F, Trait::LocksByCommand))
     return MayBe(1, {/*F_SETLKW*/ 7, /*F_SETLKW64*/ 14, /*F_OFD_SETLKW*/ 38});
-  return (Name == "kill" || Name == "killpg" || Name == "raise") &&
-         MayBe(Name != "raise", {/*SIGSTOP*/ 19, /*SIGTSTP*/ 20, /*SIGTTIN*/ 21,
-                                 /*SIGTTOU*/ 22});
+  return has(F, Trait::SendsSignal) &&
+         MayBe(Call.getNumArgs() - 1,
+               {/*SIGSTOP*/ 19, /*SIGTSTP*/ 20, /*SIGTTIN*/ 21,
+                /*SIGTTOU*/ 22});
 }
 
 /// Returns true if \p Argument may hand the function \p F to the callee.
@@ -403,8 +404,8 @@ LocatedReason UncheckedCalls::findCallback(
           return Describe(F->getName(), Call);
   }
   for (const CallExpr *Call : LibraryCalls)
-    if (Call->getDirectCallee()->getName() == "dlsym" &&
-        Call->getNumArgs() == 2)
+    if (has(*Call->getDirectCallee(), Trait::LooksUpSymbol) &&
+        Call->getNumArgs() >= 2)
       if (const auto *Name =
               dyn_cast<StringLiteral>(Call->getArg(1)->IgnoreParenCasts());
           Name && IsObserved(Name->getBytes()))
@@ -415,8 +416,7 @@ LocatedReason UncheckedCalls::findCallback(
 bool UncheckedCalls::isHiddenExit(const FunctionDecl &F) {
   const StringRef Name = F.getName();
   const bool MayExit =
-      F.isNoReturn() ||
-      (F.isVariadic() && (Name == "error" || Name == "error_at_line"));
+      F.isNoReturn() || (F.isVariadic() && has(F, Trait::MayExit));
   return MayExit && !F.hasBody() && !F.getBuiltinID() && !isProgramEnd(Name) &&
          externalOf(F) != External::Jumps && !has(F, Trait::ExitsThread);
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/MemoryLog.h"
+#include "support/Library.h"
 
 using namespace clang;
 
@@ -297,17 +298,17 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
   }
   case Note::Allocated: {
     const Code Function = blockFunction("born");
-    const StringRef Name = Call->getDirectCallee()->getName();
+    const FunctionDecl &F = *Call->getDirectCallee();
+    const unsigned Last = Call->getNumArgs() - 1;
     return c::call(
         Function,
         {Text(Call),
-         // strdup() and its variants allocate the size of the string they
-         // return.
-         Name.contains("dup")
+         has(F, Trait::DuplicatesString)
              ? c::quote("($0 ? $1 : 0)", Text(Call), StringSize(Text(Call)))
-         : Name.contains("calloc")
+         : has(F, Trait::SizedByBoth)
              ? c::quote("$0 * $1", Argument(0), Argument(1))
-             : Argument(Call->getNumArgs() - 1)});
+         : Call->getArg(Last)->getType()->isIntegerType() ? Argument(Last)
+                                                          : Code("0")});
   }
   case Note::Free:
     return c::call(blockFunction("free"), Argument(0));

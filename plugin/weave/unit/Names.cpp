@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/unit/Names.h"
+#include "support/Library.h"
 #include "support/Types.h"
 #include "support/ast/Visitor.h"
 #include "weave/unit/OtherUnits.h"
@@ -118,11 +119,6 @@ std::string Names::renamed(std::string Text) const {
 namespace {
 
 constexpr const char *ErrorFunctions[] = {"reach_error", "__VERIFIER_error"};
-constexpr const char *LibraryErrors[] = {
-    "__assert_fail", "__assert_perror_fail",
-    "__assert",      "__assert_rtn",
-    "_assert",       "_wassert",
-    "__assert_func"};
 
 /// Functions that the instrumentation calls, whose names the input may use for
 /// something else.
@@ -281,7 +277,7 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
     RenameFound(OtherUseFinder(), /*IsLabel=*/false);
   llvm::StringMap<std::string> NewNames;
   auto Consider = [&](StringRef Name) {
-    if (KeepUnused && llvm::is_contained(LibraryErrors, Name) &&
+    if (KeepUnused && has(Name, Trait::FailsAssertion) &&
         isSystemFunction(Name, Context) &&
         !functionNamed(Name, Context)->isReferenced())
       return;
@@ -294,7 +290,7 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
   // Our reach_error needs the library's function, not the program's. On Linux,
   // the other functions would not link, or not fail in CBMC.
   const bool IsLinux = Context.getTargetInfo().getTriple().isOSLinux();
-  for (const StringRef Name : LibraryErrors)
+  for (const StringRef Name : functionsOf(Trait::FailsAssertion))
     if (!KeepLibrary && (!KeepAssertions || definesFunction(Context, Name) ||
                          (IsLinux && Name != "__assert_fail")))
       Consider(Name);

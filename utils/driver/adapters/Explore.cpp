@@ -9,7 +9,6 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "automaton/Embedded.h"
 #include "driver/adapters/Engine.h"
 #include "driver/adapters/EngineError.h"
 #include "driver/adapters/Native.h"
@@ -33,18 +32,17 @@ bool isDeterministic(StringRef Name, bool HasInput) {
   if (Name.consume_front("__VERIFIER_") || Name == "reach_error" ||
       Name.substr(0, 7) == "__msan_" || Name.substr(0, 12) == "__sanitizer_" ||
       Name.contains("_asan_") || Name.contains("__ubsan_") ||
-      // srand() is deterministic, unlike rand().
-      Name.contains("__sancov_") || Name == "srand" ||
-      Name == "_GLOBAL_OFFSET_TABLE_" || Name == "stdout" || Name == "stderr" ||
-      Name == "__stack_chk_fail" || Name.substr(0, 11) == "__transver_")
+      Name.contains("__sancov_") || Name == "_GLOBAL_OFFSET_TABLE_" ||
+      Name == "stdout" || Name == "stderr" || Name == "__stack_chk_fail" ||
+      Name.substr(0, 11) == "__transver_")
     return true;
   // Mutexes are deterministic in a single thread. A program that starts threads
   // is caught by its other pthread calls.
-  if (Name.substr(0, 13) == "pthread_mutex")
-    return !HasInput && !Name.contains("time") && !Name.contains("clock");
+  if (has(Name, Trait::IsDeterministicIfAlone))
+    return !HasInput;
   if (!Name.consume_front("__isoc99_"))
     Name.consume_front("__isoc23_");
-  static const LibraryTable Library(EmbeddedLibrary);
+  const LibraryTable &Library = libraryTable();
   const std::optional<External> Effect = Library.getEffect(Name);
   const ArrayRef<Trait> Traits = Library.getTraits(Name);
   for (External E : {External::Pure, External::Output, External::NoReturn,
@@ -54,6 +52,7 @@ bool isDeterministic(StringRef Name, bool HasInput) {
       return true;
   return is_contained(Traits, Trait::IsDeterministic) ||
          is_contained(Traits, Trait::RegistersExitHandler) ||
+         is_contained(Traits, Trait::SeedsRandom) ||
          (HasInput && (Effect == External::Jumps ||
                        is_contained(Traits, Trait::IsReproducible)));
 }
@@ -97,7 +96,7 @@ std::string findNondeterminism(const Task &T, const std::string &Compiled,
   for (StringRef Name : *Used) {
     // The harness renames some library functions by adding this prefix.
     Name.consume_front("transver_");
-    if (!(Name == "time" && !T.Facts.UsesTime) &&
+    if (!(has(Name, Trait::ReadsClock) && !T.Facts.UsesTime) &&
         !isDeterministic(Name, HasInput))
       return "the program uses '" + Name.str() + "'";
   }
@@ -212,13 +211,13 @@ bool buildWithMemorySanitizer(Session &S) {
 /// Returns true if the program calls a library function whose memory accesses
 /// the instrumentation checks only in part.
 bool hasUncheckedLibraryCall(const Session &S) {
-  static const LibraryTable Library(EmbeddedLibrary);
+  const LibraryTable &Library = libraryTable();
   Expected<std::set<std::string>> Used =
       findReachableExternals(S.file("program.o"));
   if (!Used)
     return consumeError(Used.takeError()), true;
   return any_of(*Used, [](StringRef Name) {
-    return Name.contains("scanf") ||
+    return has(Name, Trait::TakesScanfFormat) ||
            is_contained(Library.getTraits(Name), Trait::DuplicatesString) ||
            is_contained(Library.getTraits(Name), Trait::IsDeterministic) ||
            (Library.getEffect(Name) == External::Pure && Name.front() != '_' &&

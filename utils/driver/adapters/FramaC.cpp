@@ -15,6 +15,7 @@
 #include "driver/adapters/EngineError.h"
 #include "driver/support/OriginalLines.h"
 #include "driver/support/StringUtils.h"
+#include "shared/LibraryTable.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -44,11 +45,6 @@ std::string harness(const Task &T) {
   }
   return Text;
 }
-
-/// Library functions that call a function pointer. Frama-C's specifications of
-/// these functions ignore that call.
-const char *const CallsBack[] = {"atexit",  "at_quick_exit", "on_exit",
-                                 "bsearch", "qsort",         "qsort_r"};
 
 /// Returns why Eva would miss part of the program's behavior, or an empty
 /// string.
@@ -177,7 +173,8 @@ std::string readWarnings(StringRef Log, Findings &Found) {
   while (!Log.empty()) {
     auto [Line, Rest] = Log.split('\n');
     Log = Rest;
-    if (is_contained(CallsBack, Line.split(UsesSpecification).second))
+    // Frama-C's specifications ignore the call of a function pointer.
+    if (has(Line.split(UsesSpecification).second, Trait::CallsBack))
       Caveat(Line.split(UsesSpecification).second);
     if (!Line.contains("arning:") || Line.contains("[eva:alarm]"))
       continue;

@@ -18,6 +18,7 @@
 #include "driver/support/Clang.h"
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
+#include "shared/LibraryTable.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -144,7 +145,7 @@ std::vector<std::string> harnessLinkerInputs(Session &S,
     Inputs.push_back("-Wl,--wrap=" + Name.str());
   };
   if (How.Sanitizer != FuzzSanitizer::None)
-    for (StringRef Name : {"malloc", "calloc", "realloc", "free"})
+    for (StringRef Name : functionsOf(Trait::IsReplaceableAllocator))
       Wrap(Name);
   if (How.Sanitizer == FuzzSanitizer::Address) {
 #define ON_ACCESS(NAME) Wrap("__asan_report_" #NAME);

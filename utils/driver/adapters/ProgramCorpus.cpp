@@ -5,7 +5,7 @@
 #include "driver/adapters/Reached.h"
 #include "driver/execution/Corpus.h"
 #include "driver/execution/Samples.h"
-#include "shared/Wildcards.h"
+#include "shared/LibraryTable.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 
@@ -31,8 +31,7 @@ static bool readsExternalInput(const Session &S) {
   if (!Used)
     return consumeError(Used.takeError()), false;
   return any_of(*Used, [](StringRef Name) {
-    return matchesAny(Name, "stdin *open read readv getchar* getwchar gets "
-                            "scanf *_scanf *vscanf __read_chk");
+    return has(Name, Trait::TakesExternalInput);
   });
 }
 

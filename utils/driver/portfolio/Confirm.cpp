@@ -96,12 +96,12 @@ bool dependsOnUnreplayableChoices(const EngineAlarm &A,
 /// Returns true if the violation in \p R may need time to stand still, which
 /// the models of clocks allow.
 bool mayNeedStoppedClock(const Replayed &R, const InstrumentedProgram &P) {
-  static const LibraryTable Library(EmbeddedLibrary);
+
   std::set<uint64_t> Readers;
   bool Rereads = false, HasSlept = false, MeasuresSleep = false;
   for (const Step &S : R.Steps) {
-    HasSlept |= !Readers.empty() && matchesAny(S.Where.Within, "*sleep");
-    if (!is_contained(Library.getTraits(S.Where.Within), Trait::ReadsClock))
+    HasSlept |= !Readers.empty() && has(S.Where.Within, Trait::WaitsForTime);
+    if (!has(S.Where.Within, Trait::ReadsClock))
       continue;
     Rereads |= !Readers.insert(S.Where.Line).second;
     MeasuresSleep |= HasSlept;

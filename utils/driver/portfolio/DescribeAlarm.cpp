@@ -7,6 +7,7 @@
 #include "driver/replay/Trace.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Target.h"
+#include "shared/LibraryTable.h"
 #include "shared/Wildcards.h"
 #include "llvm/ADT/SetVector.h"
 
@@ -32,9 +33,9 @@ static bool choosesFixedNumbers(const ProgramOptions &Source, const Task &T,
                                 const Replayed &Run) {
   bool HasEntropy = false;
   for (const Step &S : Run.Steps) {
-    if (matchesAny(S.Where.Within, "rand_r erand48 nrand48 jrand48"))
+    if (has(S.Where.Within, Trait::IsRandomFromArgument))
       return true;
-    if (matchesAny(S.Where.Within, "rand random drand48 lrand48 mrand48"))
+    if (has(S.Where.Within, Trait::IsRandomFromSeed))
       // Verification tasks mean an unseeded generator to be an input.
       return T.Facts.Seedings
                  ? T.Facts.Seedings > 1 || T.Facts.MayRepeatSeed || !HasEntropy

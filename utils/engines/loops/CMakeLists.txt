@@ -15,7 +15,7 @@ if(TARGET LLVM)
 else()
   llvm_map_components_to_libnames(PROVER_LLVM analysis bitreader bitwriter core support transformutils)
 endif()
-target_link_libraries(transver-loop-prover PRIVATE ${PROVER_LLVM} ${Z3_HERE})
+target_link_libraries(transver-loop-prover PRIVATE library-table ${PROVER_LLVM} ${Z3_HERE})
 set_target_properties(transver-loop-prover PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_LIBRARY_OUTPUT_DIRECTORY}
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
 precompile(transver-loop-prover ${LLVM_HEADERS} llvm/Analysis/LoopInfo.h llvm/IR/DebugInfoMetadata.h llvm/IR/IntrinsicInst.h

@@ -144,7 +144,8 @@ static bool isWorthRefining(const ShapeResult &Found,
            if (!Opts.wants(CheckName))
              return false;
            if (CheckName.consume_front(MayCall))
-             return has(CheckName, Trait::Aborts) && CheckName != "abort";
+             return has(CheckName, Trait::Aborts) &&
+                    !has(CheckName, Trait::RaisesAbort);
            return !CheckName.contains(':') &&
                   (Opts.CheckTermination || CheckName != MayDiverge);
          });
@@ -184,7 +185,7 @@ ShapeResult analyzeShapes(ASTContext &Unit, const ShapeOptions &Opts) {
   // The linker pass replaces calls of these functions
   // (passes/link/ScanfCalls.h), so report that they may be called even though
   // no call was seen.
-  for (const StringRef Name : {"scanf", "fscanf", "sscanf"})
+  for (const StringRef Name : functionsOf(Trait::Scans))
     Ctx.Result.Alarms[(MayCall + Name).str()] =
         "unsupported: checking for calls of the scanf family";
   checkDeclaredAlignments(Ctx);

@@ -3,6 +3,7 @@
 
 #include "hangs/analysis/Outside.h"
 #include "hangs/machine/CallModels.h"
+#include "shared/LibraryTable.h"
 #include "llvm/Support/SaveAndRestore.h"
 #include <csignal>
 
@@ -27,10 +28,12 @@ static std::vector<int> handledSignals(Process &P) {
   return Signals;
 }
 
-/// Returns true if the module at \p Address may use the symbol \p Name.
-static bool mayUse(Process &P, uint64_t Address, StringRef Name) {
+/// Returns true if the module at \p Address may use a function with trait \p T.
+static bool mayUse(Process &P, uint64_t Address, Trait T) {
   const Module *Code = P.moduleAt(Address);
-  return !Code || Code->File.getBinary()->getData().contains(Name);
+  return !Code || any_of(functionsOf(T), [&](StringRef Name) {
+    return Code->File.getBinary()->getData().contains(Name);
+  });
 }
 
 void findInterference(Machine &M) {
@@ -86,7 +89,7 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At) {
       });
       if (!IsUnderstood || !IsComplete) {
         Exits = true;
-        Jumps |= mayUse(M.P, M.P.Request.Handlers[Signal], "longjmp");
+        Jumps |= mayUse(M.P, M.P.Request.Handlers[Signal], Trait::JumpsBack);
       }
       const bool IsRequest = isOneOf(Signal, {SIGHUP, SIGINT, SIGQUIT, SIGTERM,
                                               SIGPIPE, SIGXCPU, SIGXFSZ}),
@@ -155,7 +158,7 @@ StringRef findIntendedEnd(Machine &M, const Cycle &C) {
       any_of(Polled, [&](uint64_t Address) { return !Written.count(Address); }))
     return "another thread changes its condition, in a data race";
   if (M.Others.HasThreads &&
-      (!M.Target.HasExit || mayUse(M.P, C.First.PC, "pthread_cancel")))
+      (!M.Target.HasExit || mayUse(M.P, C.First.PC, Trait::Cancels)))
     return "another thread cancels it or exits";
   // A loop that tests little else is meant to wait for the file, or to exhaust
   // the resource.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/machine/CallModels.h"
+#include "shared/LibraryTable.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 #include <sys/stat.h>
@@ -46,7 +47,8 @@ enum Model : uint8_t {
   Data, ///< Only its address is needed.
 };
 
-/// An exact name takes precedence over a prefix.
+/// The functions that the emulator implements itself, and those of runtimes. An
+/// exact name takes precedence over a prefix.
 constexpr std::pair<Model, const char *> ModeledNames[] = {
     {Ignored,
      "__sanitizer_cov_* __sanitizer_weak_hook* "
@@ -56,17 +58,9 @@ constexpr std::pair<Model, const char *> ModeledNames[] = {
      "__cmplog_*"},
     {ReturnsNull, "__asan_stack_malloc*"},
     {Reports, "__asan_report_* __stack_chk_fail"},
-    {Exits, "exit _exit quick_exit abort raise __assert_fail pthread_exit"},
-    // A program that clears the end-of-file indicator expects a file to grow.
     {Polls,
-     "clearerr clearerr_unlocked sched_getcpu fetestexcept mallinfo* "
-     "fegetexceptflag __fpending sem_* __tsan_atomic* __VERIFIER_nondet_* "
-     "transver_sleep transver_usleep transver_nanosleep transver_select "
-     "transver_pselect transver_poll"},
-    {Synchronizes, "pthread_mutex_* pthread_rwlock_* pthread_spin_* "
-                   "pthread_cond_* pthread_barrier_* pthread_testcancel "
-                   "pthread_tryjoin_np pthread_kill pthread_setcancel* mtx_* "
-                   "cnd_* aio_* gai_error flockfile ftrylockfile feof ferror"},
+     "__tsan_atomic* __VERIFIER_nondet_* transver_sleep transver_usleep "
+     "transver_nanosleep transver_select transver_pselect transver_poll"},
     {Locks, "pthread_mutex_lock"},
     {Unlocks, "pthread_mutex_unlock"},
     {Intercepts, "__interceptor_* ___interceptor_*"},
@@ -95,17 +89,27 @@ constexpr std::pair<Model, const char *> ModeledNames[] = {
     {Data, "stdout _IO_list_all _IO_file_jumps __asan_init "
            "__afl_fuzz_ptr __sanitizer_get_allocated_size"}};
 
-/// Looks names up in ModeledNames. An executable may have 100,000 symbols.
+/// Looks names up in ModeledNames and the library table. An executable may have 100,000 symbols.
 class ModelIndex {
 public:
   ModelIndex() {
     for (const auto &[Kind, Names] : ModeledNames)
-      for (StringRef Name : split(Names, " ")) {
-        std::vector<Entry> &Bucket = Buckets[hash(Name)];
-        const bool IsPrefix = Name.consume_back("*");
-        Bucket.insert(IsPrefix ? Bucket.end() : Bucket.begin(),
-                      {Name, IsPrefix, Kind});
-      }
+      for (StringRef Name : split(Names, " "))
+        add(Name, Kind);
+    constexpr std::pair<Trait, Model> ByTrait[] = {
+        {Trait::Exits, Exits},
+        {Trait::RaisesAbort, Exits},
+        {Trait::FailsAssertion, Exits},
+        {Trait::ExitsThread, Exits},
+        {Trait::PollsEnvironment, Polls},
+        {Trait::ObservesThreads, Synchronizes}};
+    for (const auto &[Class, Kind] : ByTrait)
+      for (const std::string &Name : functionsOf(Class))
+        add(Name, Kind);
+    // Only the function that signals the process itself may end it.
+    for (const std::string &Name : functionsOf(Trait::SendsSignal))
+      if (has(Name, Trait::HandlesSignals))
+        add(Name, Exits);
   }
   Model lookup(StringRef Name) const {
     if (Name.size() >= 4)
@@ -121,6 +125,12 @@ private:
     bool IsPrefix;
     Model Kind;
   };
+  void add(StringRef Name, Model Kind) {
+    std::vector<Entry> &Bucket = Buckets[hash(Name)];
+    const bool IsPrefix = Name.consume_back("*");
+    Bucket.insert(IsPrefix ? Bucket.end() : Bucket.begin(),
+                  {Name, IsPrefix, Kind});
+  }
   static unsigned hash(StringRef Name) {
     return readInteger(Name.bytes_begin(), 4) % 251;
   }

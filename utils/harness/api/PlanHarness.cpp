@@ -5,6 +5,7 @@
 #include "harness/api/Names.h"
 #include "harness/api/Overrides.h"
 #include "harness/api/StepBuilder.h"
+#include "shared/LibraryTable.h"
 #include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
@@ -15,14 +16,6 @@ namespace {
 
 /// The limits of runtime/fuzz/harness/harness-api.h and harness-input.h.
 constexpr int MaxObjectArguments = 4, MaxFields = 24;
-
-/// Functions that must not get arbitrary arguments, or that would stall a
-/// fuzzer, outside of the sandbox.
-constexpr StringLiteral UnsafeToFuzz =
-    "system popen execl* execv* posix_spawn* fork vfork daemon kill socket "
-    "getaddrinfo gethostbyname dlopen "
-    "unlink* remove rename* mkdir* rmdir chmod chown truncate link symlink "
-    "sleep usleep nanosleep pause pthread_create thrd_create";
 
 /// Returns the value of Harness::Interceptors.
 std::string defineInterceptors(const Interface &Library) {
@@ -158,7 +151,7 @@ private:
       return "it writes to a file whose name the harness cannot choose";
     for (const auto &Callee : Graph.reachableFrom(F.Name))
       if (const StringRef Name = Callee.getKey();
-          !Graph.isDefined(Name) && matchesAny(Name, UnsafeToFuzz))
+          !Graph.isDefined(Name) && has(Name, Trait::IsUnsafeToFuzz))
         return "it may call " + Name.str() + "()";
     return "";
   }

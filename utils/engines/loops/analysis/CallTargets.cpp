@@ -9,6 +9,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "engines/loops/analysis/Effects.h"
+#include "shared/LibraryTable.h"
 #include "llvm/IR/InstIterator.h"
 #include "llvm/IR/IntrinsicInst.h"
 #include "llvm/IR/Operator.h"
@@ -192,8 +193,7 @@ const std::vector<const Function *> &Effects::targetsOf(const CallBase &Call) {
         for (const Value *Base : basesOf(*Each))
           AddPointees(isa<Function>(Base) || !P.isVariable(*Each) ? *Base
                                                                   : *Each);
-  // Its handler is in a struct.
-  if (Callee && Callee->getName() == "sigaction")
+  if (Callee && has(Callee->getName(), Trait::TakesHandlerInStruct))
     copy_if(AddressTaken, std::back_inserter(All), [](const Function *F) {
       return F->arg_size() % 2 && F->getArg(0)->getType()->isIntegerTy() &&
              F->getReturnType()->isVoidTy();

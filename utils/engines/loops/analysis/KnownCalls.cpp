@@ -2,101 +2,134 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "engines/loops/analysis/KnownCalls.h"
+#include "shared/LibraryTable.h"
 #include "llvm/Analysis/ValueTracking.h"
+#include "llvm/IR/IntrinsicInst.h"
 #include "llvm/Support/Regex.h"
 
 using namespace llvm;
 
 namespace transver::loops {
 
-static StringMap<LibraryModel> makeModels() {
+static LibraryModel modelOfIntrinsic(const Function &F) {
+  if (!F.getReturnType()->isIntegerTy() ||
+      F.getReturnType()->getIntegerBitWidth() > 64)
+    return {};
+  switch (F.getIntrinsicID()) {
+  case Intrinsic::bswap:
+    return {LibraryModel::Pure, 0, InputUse::None, true};
+  case Intrinsic::ctlz:
+  case Intrinsic::cttz:
+  case Intrinsic::ctpop:
+    return {LibraryModel::BitCount, 0, InputUse::None, true};
+  case Intrinsic::expect:
+    return {LibraryModel::Identity, 0, InputUse::None, true};
+  default:
+    return {};
+  }
+}
+
+/// Translates the table's description of the function \p Name. The `_chk` variants
+/// have other argument positions, and so stay unknown.
+static LibraryModel translateTraits(StringRef Name) {
   using M = LibraryModel;
-  constexpr InputUse None = InputUse::None, Consumes = InputUse::Consumes;
-  const std::pair<StringRef, M> Groups[] = {
-      {"getc fgetc getchar getc_unlocked fgetc_unlocked getchar_unlocked "
-       "_IO_getc",
-       {M::Character, 0, Consumes}},
-      {"read recv recvfrom gzread fread fread_unlocked",
-       {M::Count, 2, Consumes}},
-      {"fgets fgetws gzgets getline getdelim scanf fscanf readdir readdir64 "
-       "fts_read getpwent getgrent getservent getprotoent getmntent strtok "
-       "xmlTextReaderRead",
-       {M::Anything, 0, Consumes}},
-      {"open open64 openat openat64 fopen fopen64 fmemopen popen opendir "
-       "fdopendir accept gzopen",
-       {M::Anything, 0, InputUse::Opens}},
-      {"fseek fseeko fseeko64 fsetpos lseek lseek64 rewind ungetc ungetwc "
-       "gzungetc fsetpos64 rewinddir seekdir freopen freopen64 dup2 dup3 "
-       "gzseek gzrewind setpwent setgrent setservent setprotoent setmntent "
-       "endpwent endgrent endservent endprotoent getservbyname getservbyport "
-       "getprotobyname getprotobynumber fts_set",
-       {M::Anything, 0, InputUse::Rewinds}},
-      {"inflate deflate lzma_code", {M::Status}},
-      {"getrandom", {M::Written, 1}},
-      {"strspn", {M::Span, 1, None, true}},
-      {"strcspn", {M::ComplementSpan, 1, None, true}},
-      {"strlen", {M::ComplementSpan, 0, None, true}},
-      {"strchr strrchr memchr", {M::Occurrence, 0, None, true}},
-      {"ntohs ntohl htons htonl llvm.bswap.i16 llvm.bswap.i32 llvm.bswap.i64",
-       {M::Pure, 0, None, true}},
-      {"llvm.ctlz.i32 llvm.ctlz.i64 llvm.cttz.i32 llvm.cttz.i64 llvm.ctpop.i32 "
-       "llvm.ctpop.i64",
-       {M::BitCount, 0, None, true}},
-      {"write pwrite pwrite64 send sendto", {M::Written, 2}},
-      {"getopt getopt_long getopt_long_only __posix_getopt",
-       {M::Option, 0, Consumes}},
-      {"isalnum isalpha isblank isdigit isgraph islower isprint ispunct "
-       "isspace isupper isxdigit iswspace iswdigit iswalpha iswalnum",
-       {M::Class, 0, None, true}},
-      {"fwrite pread pread64 mbrtowc mbtowc", {M::Count, 2}},
-      {"strnlen wcslen wcsspn wcscspn", {M::Length, 0, None, true}},
-      {"strstr strcasestr strpbrk memmem wcschr wcsrchr "
-       "wmemchr",
-       {M::Position, 0, None, true}},
-      {"llvm.expect.i64 llvm.expect.i32", {M::Identity, 0, None, true}},
-      {"__errno_location __errno __error", {M::Errno, 0, None, true}},
-      {"malloc calloc realloc free strdup strndup printf fprintf puts fputs "
-       "putc fputc putchar abort __assert_fail iscntrl tolower toupper",
-       {M::Anything, 0, None, true}},
-      {"pause sigsuspend sigwait pthread_cond_wait pthread_barrier_wait "
-       "sem_wait cnd_wait setcontext",
-       {M::Anything, 0, None, false, true}}};
-  StringMap<M> Models;
-  for (const auto &[Names, Model] : Groups)
-    for (const StringRef Name : split(Names, ' '))
-      Models[Name] = Model;
-  return Models;
+  const auto Is = [&](Trait T) { return libraryTable().has(Name, T); };
+  // The first entry that applies is the most precise.
+  static constexpr std::tuple<Trait, M::ResultKind, unsigned, bool> Results[] =
+      {{Trait::ReturnsNextByte, M::Character, 0, false},
+       {Trait::ReturnsNextOption, M::Option, 0, false},
+       {Trait::TransfersSomeOf2, M::Written, 1, false},
+       {Trait::TransfersSomeOf3, M::Written, 2, false},
+       {Trait::ReturnsAtMostArg3, M::Count, 2, false},
+       {Trait::CountsAtMostArg3, M::Count, 2, false},
+       {Trait::ProcessesStream, M::Status, 0, false},
+       {Trait::SpansSet, M::Span, 1, true},
+       {Trait::SpansComplement, M::ComplementSpan, 1, true},
+       {Trait::MeasuresString, M::Length, 0, true},
+       {Trait::MeasuresWideString, M::Length, 0, true},
+       {Trait::FindsCharacter, M::Occurrence, 0, true},
+       {Trait::SearchesString, M::Position, 0, true},
+       {Trait::SearchesArray, M::Position, 0, true},
+       {Trait::SwapsBytes, M::Pure, 0, true},
+       {Trait::RejectsTerminator, M::Class, 0, true},
+       {Trait::ReturnsErrnoAddress, M::Errno, 0, true}};
+  M Model;
+  for (const auto &[Class, Result, Argument, WritesNothing] : Results)
+    if (Model.Result == M::Anything && Is(Class))
+      Model = {Result, Argument, InputUse::None, WritesNothing};
+
+  if (Is(Trait::ReturnsNextByte) || Is(Trait::ReturnsNextOption) ||
+      Is(Trait::ConsumesInputUnlessEOF) || Is(Trait::ConsumesInputIfPositive) ||
+      Is(Trait::YieldsNextItem))
+    Model.Input = InputUse::Consumes;
+  else if (Model.Result == M::Anything &&
+           (Is(Trait::RewindsInput) || Is(Trait::RestartsItems)))
+    Model.Input = InputUse::Rewinds;
+  else if (Is(Trait::OpensStream) || Is(Trait::OpensWithFlags) ||
+           Is(Trait::OpensInput))
+    Model.Input = InputUse::Opens;
+
+  const std::optional<External> Effect = libraryTable().getEffect(Name);
+  // Flushing a memory stream updates the program's variables.
+  const bool OnlyPrints =
+      Effect == External::Output &&
+      (Is(Trait::FormatsLikePrintf) || !Is(Trait::UsesStream1));
+  Model.WritesNothing |=
+      OnlyPrints || Is(Trait::Aborts) || Effect == External::Pure ||
+      Effect == External::Allocates || Effect == External::Resizes ||
+      Effect == External::Frees;
+  Model.WaitsForever = Is(Trait::WaitsIndefinitely);
+  return Model;
+}
+
+/// Returns true if \p Call, which takes a printf() format, may have a `%n`.
+static bool mayStoreCount(const CallBase &Call) {
+  const FunctionType &Type = *Call.getFunctionType();
+  if (!Type.isVarArg() || !Type.getNumParams())
+    return true;
+  StringRef Format;
+  return Call.arg_size() > Type.getNumParams() &&
+         (!getConstantStringInfo(Call.getArgOperand(Type.getNumParams() - 1),
+                                 Format) ||
+          Regex("%[0-9$hljzt]*n").match(Format));
+}
+
+static LibraryModel modelOfLibraryCall(const CallBase &Call, StringRef Name) {
+  (void)(Name.consume_front("__isoc99_") || Name.consume_front("__isoc23_"));
+  const auto Is = [&](Trait T) { return libraryTable().has(Name, T); };
+  if (Is(Trait::TakesMessageFlags) &&
+      !(Call.arg_size() > 3 && isa<ConstantInt>(Call.getArgOperand(3)) &&
+        cast<ConstantInt>(Call.getArgOperand(3))->isZero()))
+    return {};
+  static thread_local StringMap<LibraryModel> Translated;
+  const auto [Entry, IsNew] = Translated.try_emplace(Name);
+  if (IsNew)
+    Entry->second = translateTraits(Name);
+  LibraryModel Model = Entry->second;
+  if (Model.WritesNothing && Is(Trait::TakesPrintfFormat) &&
+      mayStoreCount(Call))
+    return {};
+  // With no set of characters, only the terminator ends the span.
+  if (Model.Result == LibraryModel::Length && Is(Trait::MeasuresString) &&
+      Call.arg_size() == 1)
+    Model.Result = LibraryModel::ComplementSpan;
+  if (Model.Input != InputUse::Consumes || Call.arg_empty())
+    return Model;
+  Model.Stream = Call.getArgOperand(
+      Is(Trait::UsesStream3) || Is(Trait::UsesStream4) ? Call.arg_size() - 1
+                                                       : 0);
+  if (Is(Trait::SplitsString) && !isa<ConstantPointerNull>(Model.Stream))
+    Model.Input = InputUse::Rewinds;
+  return Model;
 }
 
 LibraryModel modelOf(const CallBase &Call, const Program &P) {
-  static const StringMap<LibraryModel> Models = makeModels();
   LibraryModel Model;
-  if (const Function *Callee = P.targetOf(Call)) {
-    StringRef Name = Callee->getName();
-    (void)(Name.consume_front("__isoc99_") || Name.consume_front("__isoc23_"));
-    // Flags can make it keep the data, or return more than the buffer holds.
-    if (Name.take_front(4) == "recv" &&
-        !(Call.arg_size() > 3 && isa<ConstantInt>(Call.getArgOperand(3)) &&
-          cast<ConstantInt>(Call.getArgOperand(3))->isZero()))
-      return Model;
-    if (StringRef Format;
-        (Name == "printf" || Name == "fprintf") && Call.arg_size() > 1 &&
-        (!getConstantStringInfo(Call.getArgOperand(Name == "fprintf"),
-                                Format) ||
-         Regex("%[0-9$hljzt]*n").match(Format)))
-      return Model;
-    if (!Callee->isDeclaration())
-      return Model;
-    Model = Models.lookup(Name);
-    if (Model.Input != InputUse::Consumes || Call.arg_empty())
-      return Model;
-    static const Regex EndsWithStream("^(fread|fgetw?s|getline|getdelim)");
-    Model.Stream = Call.getArgOperand(
-        EndsWithStream.match(Name) ? Call.arg_size() - 1 : 0);
-    if (Name == "strtok" && !isa<ConstantPointerNull>(Model.Stream))
-      Model.Input = InputUse::Rewinds;
-    return Model;
-  }
+  if (const Function *Callee = P.targetOf(Call))
+    return Callee->isIntrinsic() ? modelOfIntrinsic(*Callee)
+           : Callee->isDeclaration()
+               ? modelOfLibraryCall(Call, Callee->getName())
+               : Model;
   const std::string Text =
       StringRef(P.spell(*Call.getCalledOperand()).Text).lower();
   const StringRef Name = StringRef(Text).substr(Text.find_last_of(">.") + 1);
@@ -112,11 +145,9 @@ SmallVector<const Value *, 2> accessesOf(const Instruction &I,
     return {Pointer};
   const auto *Call = dyn_cast<CallBase>(&I);
   const Function *Callee = Call ? P.targetOf(*Call) : nullptr;
-  static const Regex Accessing(
-      "^((llvm.)?mem(cpy|move|set|cmp)(\\..*)?|(str|wcs)(len|r?chr|n?(case)?"
-      "cmp|coll|c?spn|pbrk|str))$");
   if (!Callee || !Callee->isDeclaration() ||
-      !Accessing.match(Callee->getName()))
+      !(isa<MemIntrinsic>(Call) ||
+        libraryTable().has(Callee->getName(), Trait::AccessesEachPointer)))
     return {};
   if (Call->arg_size() > 2)
     if (const auto *Size = dyn_cast<ConstantInt>(Call->getArgOperand(2));

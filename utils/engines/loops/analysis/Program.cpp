@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "engines/loops/analysis/Program.h"
+#include "shared/LibraryTable.h"
 #include "llvm/ADT/PostOrderIterator.h"
 #include "llvm/Analysis/TargetLibraryInfo.h"
 #include "llvm/Config/llvm-config.h"
@@ -52,8 +53,7 @@ FlowGraph::FlowGraph(const Function &F)
     if (const StringRef Name =
             calleeOf(*Call) ? calleeOf(*Call)->getName() : "";
         Call->isTerminator() || Call->hasFnAttr(Attribute::ReturnsTwice) ||
-        Name.contains("setjmp") || Name == "getcontext" ||
-        Name == "swapcontext")
+        Name.contains("setjmp") || has(Name, Trait::ReturnsTwice))
       HasOnlySetjmp =
           !std::exchange(Unsupported, Call) && !Call->isTerminator();
 }

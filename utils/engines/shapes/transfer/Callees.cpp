@@ -34,8 +34,8 @@ static bool shadowsLibraryFunction(const FunctionDecl &F, const CallExpr &Call,
       (compat::startsWith(Name, "__VERIFIER_") || isNamed(Name)))
     return true;
   llvm::APSInt Folded;
-  return Name == "malloc" || Name == "calloc" || Name == "realloc" ||
-         Name == "free" || has(Name, Trait::Exits) ||
+  return libraryTable().has(Name, Trait::IsReplaceableAllocator) ||
+         has(Name, Trait::Exits) ||
          (F.getBuiltinID() &&
           compat::evaluateInt(Call, F.getASTContext(), Folded));
 }
