@@ -220,6 +220,9 @@ static __inline__ void __model_reads(const void *from, size_t size) {
 
 /* Havocs a buffer that the library takes over. Its bytes are not reported as program input. */
 #define __model_uses(to, size) (GUESSES(1), __model_bytes(to, size), GUESSES(0))
+/* Likewise for a buffer that the library may use for intermediate results, or leave unchanged. */
+#define __model_may_use(to, size) \
+  (GUESSES(1), __VERIFIER_nondet_bool() ? __model_bytes(to, size) : (void)0, GUESSES(0))
 
 /* Models a read of the string S up to its terminator. Automata check the call itself, which avoids
  * a loop that would have to be unwound to the length of the string. */
@@ -291,6 +294,35 @@ static __inline__ int __model_fail(int result) {
   errno = why <= 0 ? EIO : why;
   return result;
 }
+
+/* Returns any truth value to a verifier, and false in a native execution. It selects a behavior
+ * that needs a rare environment, so an alarm that depends on it is not confirmed. */
+static __inline__ _Bool __model_rarely(void) {
+  GUESSES(1);
+  const _Bool happens = __VERIFIER_nondet_bool();
+  GUESSES(0);
+#ifdef __MODEL_RUNS
+  return (void)happens, 0;
+#else
+  return happens;
+#endif
+}
+
+/* Lets errno take any value, as after a function that recovers from the failure of a system call. A
+ * native execution ignores the choice, so an alarm that depends on it is not confirmed. */
+#ifdef __MODEL_IGNORES_ERRNO
+#define MAY_SET_ERRNO() ((void)0)
+#else
+static __inline__ void __model_any_errno(void) {
+  GUESSES(1);
+  const int any __attribute__((unused)) = __model_natural();
+  GUESSES(0);
+#ifndef __MODEL_RUNS
+  errno = any;
+#endif
+}
+#define MAY_SET_ERRNO() __model_any_errno()
+#endif
 
 /* Returns 0, or -1 with errno set, as most system calls do. */
 static __inline__ int __model_status(void) {
@@ -384,6 +416,17 @@ static __inline__ size_t __model_text(char *to, size_t size) {
   return length;
 }
 
+/* Returns an arbitrary string that belongs to the library, or null. Only one value of the first
+ * choice allows a long string, so a counterexample has one only if it needs it. */
+static __inline__ char *__model_any_text(void) {
+  const _Bool may_be_long = __VERIFIER_nondet_int() == 0x4c4f4e47;
+  const size_t length = (size_t)__model_within(0, may_be_long ? MAX_PATH_LENGTH : 255);
+  char *const text = __model_pages(length + 1);
+  if (text)
+    __model_bytes(text, length);
+  return text;
+}
+
 /* vfscanf() and vsscanf(). FILE is null if no stream is read. */
 int __model_scan(void *file, const char *format, va_list list);
 int __model_scan_text(const char *text, const char *format, va_list list);
@@ -398,16 +441,16 @@ double __model_floating(const char *s, char **end);
 int __model_byte(void *file);
 int __model_unread(int c, void *file);
 _Bool __model_has_ended(void *file);
+/* Sets the error indicator of the open stream FILE if FAILS, which it returns. */
+_Bool __model_stream_fails(void *file, _Bool fails);
+/* Models the output of a message on stderr by a function that has no result. */
+#ifdef __MODEL_ASKS_FOR_NO_ERROR
+#define COMPLAINS() MAY_SET_ERRNO()
+#else
+void __model_complains(void);
+#define COMPLAINS() (MAY_SET_ERRNO(), __model_complains())
+#endif
 
-/* mbrtowc() and wcrtomb() without shift state. */
-size_t __model_decode(wchar_t *to, const char *from, size_t size);
-size_t __model_encode(char *to, wchar_t c);
-
-/* The model of fork(), for use by other models. */
-int __model_child(void);
-/* The models of fopen() and fclose(), for use by other models. */
-void *__model_stream(const char *path, const char *mode);
-int __model_stream_ends(void *file);
 /* Returns true if the program has called getpid() and PROCESS is its result. */
 _Bool __model_is_this(int process);
 /* Runs a signal handler of the program, if one is installed. */

@@ -1,23 +1,30 @@
-/* Each case calls functions by F(name), with random arguments, and records the
- * results with out_…(). */
+/* Each case calls functions by F(name), with random arguments, and records the results with out_…(). The blocks and errno are
+ * compared at its end. */
 #define ERRNO (*F(__errno_location)())
+/* Ends a case of scanf(), after which errno is a model limit. */
+#define FORGET_ERRNO (ERRNO = 0)
+#define TO dirty_block()
+/* A case of one call. With BOTH, it must fail in some environment, with a negative result, and succeed in another. */
+#define TELLS(name, ...) CASE(name) { out((long)F(name)(__VA_ARGS__)); }
+#define BOTH(name, ...) CASE(name) { out_status(F(name)(__VA_ARGS__)); }
+#define CALLS(name, ...) CASE(name) { F(name)(__VA_ARGS__); }
+#define GIVES_TEXT(name, ...) CASE(name) { out_text(F(name)(__VA_ARGS__)); }
+
 /* newlib's name for __errno_location(). */
 CASE(__errno) { out(!IS_MODEL || ((int *(*)(void))model_of("__errno"))() == &ERRNO); }
 
 CASE(strtol) {
   static const int bases[] = {10, 10, 0, 16, 8, 2, 36};
   char *s = text(30, "0123456789abcxzX-+  "), *end;
-  ERRNO = 0;
   out(F(strtol)(s, &end, bases[draw() % 7]));
   out_place(end, s);
-  out(ERRNO);
 }
 CASE(atoi) { out(F(atoi)(text(within(0, 1) ? 9 : 30, "0123456789 -"))); }
 CASE(ctype) {
   int c = (int)within(-1, 255);
-  out(!!F(isalpha)(c)), out(!!F(isdigit)(c)), out(!!F(isalnum)(c)), out(!!F(isspace)(c)), out(!!F(isblank)(c));
-  out(!!F(isupper)(c)), out(!!F(islower)(c)), out(!!F(isprint)(c)), out(!!F(isgraph)(c)), out(!!F(iscntrl)(c));
-  out(!!F(ispunct)(c)), out(!!F(isxdigit)(c)), out(F(toupper)(c)), out(F(tolower)(c));
+  out(F(isalpha)(c)), out(F(isdigit)(c)), out(F(isalnum)(c)), out(F(isspace)(c)), out(F(isblank)(c));
+  out(F(isupper)(c)), out(F(islower)(c)), out(F(isprint)(c)), out(F(isgraph)(c)), out(F(iscntrl)(c));
+  out(F(ispunct)(c)), out(F(isxdigit)(c)), out(F(toupper)(c)), out(F(tolower)(c));
 }
 CASE(string_search) {
   char *s = text(12, "abc"), *word = text(3, "abc");
@@ -31,7 +38,7 @@ CASE(string_search) {
 CASE(string_compare) {
   char *a = text(5, "ab\xff"), *b = text(5, "ab\xff");
   size_t n = (size_t)within(0, 6);
-  out_sign(F(strcmp)(a, b)), out_sign(F(strncmp)(a, b, n)), out_sign(F(memcmp)(a, b, n)), out_sign(F(strcoll)(a, b));
+  out(F(strcmp)(a, b)), out(F(strncmp)(a, b, n)), out(F(memcmp)(a, b, n)), out(F(strcoll)(a, b));
 }
 CASE(string_copy) {
   char *a = text(20, "abcdef"), *b = text(20, "ghi"), *c = block(), *d = block();
@@ -78,8 +85,7 @@ CASE(asprintf) {
 }
 CASE(strtoul) {
   char *s = text(30, "0123456789-+ "), *end;
-  ERRNO = 0;
-  out((long)F(strtoul)(s, &end, 10)), out_place(end, s), out(ERRNO);
+  out((long)F(strtoul)(s, &end, 10)), out_place(end, s);
 }
 CASE(strtod) {
   char *s = text(9, "0123456789.e-+ xinf"), *end;
@@ -88,7 +94,7 @@ CASE(strtod) {
 }
 CASE(strings) {
   char *a = text(5, "abAB"), *b = text(5, "abAB");
-  out_sign(F(strcasecmp)(a, b)), out_sign(F(strncasecmp)(a, b, 2)), out(F(ffs)((int)number())), out(F(ffsll)(number()));
+  out(F(strcasecmp)(a, b)), out(F(strncasecmp)(a, b, 2)), out(F(ffs)((int)number())), out(F(ffsll)(number()));
   out_place(F(strcasestr)(a, b), a);
 }
 #ifndef HAS_ORDER
@@ -105,126 +111,48 @@ CASE(qsort) {
 }
 CASE(rand) { F(srand)(1), out(F(rand)()), out(F(random)()); }
 CASE(getenv) {
-  const char *names[] = {"PATH", "NO_SUCH_VARIABLE", "HOME"}, *name = names[draw() % 3];
-  out_text(F(getenv)(name)), out(F(getenv)(name) == F(getenv)(name));
+  const char *names[] = {"TZ", "NO_SUCH_VARIABLE", "HOME", long_name(100)}, *name = names[round_number];
+  out_text(F(getenv)(name)), out_text(F(secure_getenv)(name));
 }
 CASE(setenv) {
   F(setenv)("MODELS_A", "one", 1), F(setenv)("MODELS_A", "two", (int)within(0, 1));
   out_text(F(getenv)("MODELS_A")), F(unsetenv)("MODELS_A"), out_text(F(getenv)("MODELS_A"));
 }
+BOTH(unsetenv, OR_BAD("MODELS_A", ""))
 CASE(getopt) {
   char *words[8] = {"program"}, *letters[] = {"-a", "-b", "-bx", "-ab", "--", "-c", "x", "-d3", "-"};
   int count = (int)within(1, 6), c;
   for (int i = 1; i < count; i++)
     words[i] = letters[draw() % 9];
-  *V(optind) = IS_MODEL, *V(opterr) = 0;
+  const char *const options[] = {"ab:cd::", "+ab:d::", "-ab:c", ":ab:cd::"};
+  *V(optind) = 0, *V(opterr) = 0;
   for (int i = 0; i < 8; i++) {
-    out(c = F(getopt)(count, words, draw() % 2 ? "+ab:cd::" : "+ab:cd::"));
+    out(c = F(getopt)(count, words, options[round_number])), out(*V(optind));
     if (c == -1)
       break;
-    out_text(c == '?' ? 0 : *V(optarg));
+    out(c == '?' || c == ':' ? *V(optopt) : (long)*V(optarg));
   }
-  out(*V(optind));
+  for (int i = 1; i < count; i++)
+    out((long)words[i]);
 }
 
-/* Streams: the library reads data that the model does not know. */
-#if IS_MODEL
-#define SOURCE(text) F(fopen)("file", "r")
-#else
-#define SOURCE(text) fmemopen(text, strlen(text) + !*(text), "r")
-#endif
-#define LINES "ab\n"
-CASE(getc) {
-  static char source[32];
-  char *from = text(3, LINES);
-  strcpy(source, *from ? from : "x");
-  FILE *f = SOURCE(source);
-  out(f != 0);
-  for (int i = 0; i < 3 && f; i++)
-    out(F(getc)(f));
-  if (f)
-    out(!!F(feof)(f)), out(!!F(ferror)(f)), F(fclose)(f);
-}
-CASE(fgets) {
-  static char source[32];
-  char *from = text(8, LINES), *to = block();
-  strcpy(source, *from ? from : "x");
-  FILE *f = SOURCE(source);
-  out(f != 0);
-  if (f) {
-    out_place(F(fgets)(to, (int)within(1, 9), f), to), out_place(F(fgets)(to + 20, 9, f), to);
-    out(!!F(feof)(f)), F(fclose)(f);
-  }
-}
-CASE(fread) {
-  static char source[32];
-  char *from = text(8, LINES), *to = block();
-  strcpy(source, *from ? from : "x");
-  FILE *f = SOURCE(source);
-  out(f != 0);
-  if (f)
-    out((long)F(fread)(to, (size_t)within(1, 3), (size_t)within(0, 4), f)), out(!!F(feof)(f)), out(F(getc)(f)), F(fclose)(f);
-}
-CASE(ungetc) {
-  static char source[32];
-  char *from = text(8, LINES), *to = block();
-  strcpy(source, *from ? from : "x");
-  FILE *f = SOURCE(source);
-  out(f != 0);
-  if (f)
-    out(F(ungetc)('q', f)), out(F(getc)(f)), out(F(ungetc)('r', f)), out_place(F(fgets)(to, 4, f), to), out(to[1]), out(to[2]), F(fclose)(f);
-}
-CASE(getline) {
-  static char source[32];
-  char *from = text(8, LINES), *line = 0;
-  size_t size = 0;
-  strcpy(source, *from ? from : "x");
-  FILE *f = SOURCE(source);
-  out(f != 0);
-  if (f)
-    out(F(getline)(&line, &size, f)), out_text(line), free(line), F(fclose)(f);
-}
-CASE(fscanf) {
-  static char source[32];
-  char *from = text(8, "12 -a"), *to = block();
-  strcpy(source, *from ? from : "x");
-  FILE *f = SOURCE(source);
-  int *a = (int *)block();
-  out(f != 0);
-  if (f)
-    out(F(fscanf)(f, "%d%4s", a, to)), out(*a), F(fclose)(f);
-}
 CASE(sscanf) {
   char *s = text(8, "12 -a"), *to = block();
   long *a = (long *)block();
-  out(F(sscanf)(s, "%2ld %1[a1]%n", a, to, (int *)(a + 1))), out(a[1]);
+  out(F(sscanf)(s, "%2ld %1[a1]%n", a, to, (int *)(a + 1))), out(a[1]), FORGET_ERRNO;
 }
-CASE(time) {
-  time_t now = within(-1000000000, 4000000000);
-  struct tm *t = F(gmtime)(&now);
-  out(t->tm_wday), out(t->tm_yday);
-}
-CASE(date) {
-  time_t now = within(0, 1) ? within(0, 4000000000) : within(0, 253402300799);
-  struct tm *t = F(gmtime)(&now);
-  out(t->tm_year), out(t->tm_mon), out(t->tm_mday), out(t->tm_wday), out(t->tm_yday), out(t->tm_hour), out(t->tm_min), out(t->tm_sec);
+CASE(allocating_scan) {
+  char *word = 0;
+  out(F(sscanf)(text(8, "ab "), "%ms", &word)), out_text(word), free(word), FORGET_ERRNO;
 }
 CASE(count_of_scan) {
   char *s = text(4, "1 a");
   int first = -1, second = -1, number;
-  out(F(sscanf)(s, "a%n%*d%n%d", &first, &second, &number)), out(first), out(second);
+  out(F(sscanf)(s, "a%n%*d%n%d", &first, &second, &number)), out(first), out(second), FORGET_ERRNO;
 }
 CASE(inet) {
   out(F(htons)((uint16_t)number())), out(F(htonl)((uint32_t)number())), out(F(ntohl)((uint32_t)number()));
   out(F(inet_addr)("127.0.0.1"));
-}
-CASE(files) {
-  ERRNO = 0;
-  out(F(open)("/no/such/file", 0)), out(F(access)("/", 0)), out(F(unlink)("/no/such")), out(F(close)(-1)), out(ERRNO);
-}
-CASE(getcwd) {
-  char *to = block();
-  out_place(F(getcwd)(to, 400), to);
 }
 CASE(math) {
   const double x = (double)number() / 16, one = (double)within(-8, 8) / 8;
@@ -245,7 +173,7 @@ CASE(wide) {
   wchar_t a[20] = {0}, b[20] = {0};
   for (int i = 0; i < 4; i++)
     a[i] = character("abc"), b[i] = character("abc");
-  out(!!F(iswalpha)(c) + 2 * !!F(iswspace)(c) + 4 * !!F(iswxdigit)(c) + 8 * !!F(iswpunct)(c)), out(F(towupper)(c));
+  out(F(iswalpha)(c)), out(F(iswspace)(c)), out(F(iswxdigit)(c)), out(F(iswpunct)(c)), out(F(towupper)(c));
   out_sign(F(wcscmp)(a, b)), out((long)F(wcslen)(F(wcscat)(a, b))), out_place(F(wcschr)(a, 'c'), a), out_place(F(wcsrchr)(a, 'b'), a);
 }
 CASE(getopt_long) {
@@ -253,10 +181,10 @@ CASE(getopt_long) {
   char *words[6] = {"program"}, *letters[] = {"--all", "--size=3", "-a", "--size", "x", "--"};
   for (int i = 1; i < 4; i++)
     words[i] = letters[draw() % 6];
-  *V(optind) = IS_MODEL, *V(opterr) = 0;
-  for (int i = 0; i < 5; i++) {
-    const int c = F(getopt_long)(4, words, "+as:", names, 0);
-    out(c);
+  *V(optind) = 0, *V(opterr) = 0;
+  for (int i = 0, which = -1; i < 5; i++) {
+    const int c = (round_number ? F(getopt_long) : F(getopt_long_only))(4, words, round_number % 2 ? "as:" : "+as:", names, &which);
+    out(c), out(*V(optind)), out(round_number ? which : 0);
     if (c == -1)
       break;
     out_text(c == '?' ? 0 : *V(optarg));
@@ -264,6 +192,9 @@ CASE(getopt_long) {
 }
 
 #include "numbers.h"
+#include "files.h"
+#include "sockets.h"
 #include "system.h"
+#include "locks.h"
 #include "texts.h"
 #include "streams.h"

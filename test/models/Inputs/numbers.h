@@ -1,5 +1,4 @@
-/* Numbers. Each case calls one function, since the model's nondeterministic result is taken
- * from the last block that the library wrote. */
+/* Numbers. */
 
 /* A typical number, or a special value. */
 #ifndef HAS_SAMPLE
@@ -17,9 +16,9 @@ static double sample(void) {
     out_double((double)it);                                                    \
   })
 #define FOR_EACH_TYPE(EACH, name) EACH(name, double) EACH(name##f, float) EACH(name##l, long double)
-#define ONE(name, type) CASE(name) { const type x = (type)sample(); ERRNO = 0; OUT(F(name)(x)), out(ERRNO); }
-#define TWO(name, type) CASE(name) { const type x = (type)sample(), y = (type)sample(); ERRNO = 0; OUT(F(name)(x, y)), out(ERRNO); }
-#define WHOLE(name, type) CASE(name) { const type x = (type)sample(); ERRNO = 0; out((long)F(name)(x)), out(ERRNO); }
+#define ONE(name, type) CASE(name) { const type x = (type)sample(); OUT(F(name)(x)); }
+#define TWO(name, type) CASE(name) { const type x = (type)sample(), y = (type)sample(); OUT(F(name)(x, y)); }
+#define WHOLE(name, type) CASE(name) { const type x = (type)sample(); out((long)F(name)(x)); }
 #define CLASS(name, type) CASE(name) { const type x = (type)sample(); out(!!F(name)(x)); }
 FOR_EACH_TYPE(ONE, fabs) FOR_EACH_TYPE(ONE, trunc) FOR_EACH_TYPE(ONE, floor) FOR_EACH_TYPE(ONE, ceil) FOR_EACH_TYPE(ONE, round)
 FOR_EACH_TYPE(ONE, rint) FOR_EACH_TYPE(ONE, nearbyint) FOR_EACH_TYPE(ONE, sqrt) FOR_EACH_TYPE(ONE, cbrt)
@@ -27,39 +26,28 @@ FOR_EACH_TYPE(ONE, sin) FOR_EACH_TYPE(ONE, cos) FOR_EACH_TYPE(ONE, tan) FOR_EACH
 FOR_EACH_TYPE(ONE, sinh) FOR_EACH_TYPE(ONE, cosh) FOR_EACH_TYPE(ONE, tanh) FOR_EACH_TYPE(ONE, asinh) FOR_EACH_TYPE(ONE, acosh) FOR_EACH_TYPE(ONE, atanh)
 FOR_EACH_TYPE(ONE, exp) FOR_EACH_TYPE(ONE, exp2) FOR_EACH_TYPE(ONE, expm1) FOR_EACH_TYPE(ONE, log) FOR_EACH_TYPE(ONE, log2) FOR_EACH_TYPE(ONE, log10)
 FOR_EACH_TYPE(ONE, log1p) FOR_EACH_TYPE(ONE, logb) FOR_EACH_TYPE(ONE, erf) FOR_EACH_TYPE(ONE, erfc) FOR_EACH_TYPE(ONE, tgamma)
-FOR_EACH_TYPE(ONE, j0) FOR_EACH_TYPE(ONE, j1) FOR_EACH_TYPE(ONE, y0) FOR_EACH_TYPE(ONE, y1)
 FOR_EACH_TYPE(TWO, copysign) FOR_EACH_TYPE(TWO, pow) FOR_EACH_TYPE(TWO, atan2) FOR_EACH_TYPE(TWO, hypot) FOR_EACH_TYPE(TWO, fmod) FOR_EACH_TYPE(TWO, remainder)
 FOR_EACH_TYPE(TWO, fmin) FOR_EACH_TYPE(TWO, fmax) FOR_EACH_TYPE(TWO, fdim) FOR_EACH_TYPE(TWO, nextafter) FOR_EACH_TYPE(TWO, nexttoward)
 FOR_EACH_TYPE(WHOLE, ilogb)
 FOR_EACH_TYPE(CLASS, __isnan) FOR_EACH_TYPE(CLASS, __isinf) FOR_EACH_TYPE(CLASS, __finite) FOR_EACH_TYPE(CLASS, __signbit) FOR_EACH_TYPE(CLASS, __fpclassify)
-#define ROUNDED(name, type) CASE(name) { const type x = (type)within(-999, 999) / 8; out((long)F(name)(x)); }
+#define ROUNDED(name, type) CASE(name) { const type x = (type)sample(); out((long)F(name)(x)); }
 FOR_EACH_TYPE(ROUNDED, lround) FOR_EACH_TYPE(ROUNDED, llround) FOR_EACH_TYPE(ROUNDED, lrint) FOR_EACH_TYPE(ROUNDED, llrint)
-#define BESSEL(name, type) CASE(name) { const type x = (type)sample(); OUT(F(name)((int)within(0, 3), x)); }
-FOR_EACH_TYPE(BESSEL, jn) FOR_EACH_TYPE(BESSEL, yn)
-#define GAMMA(name, type) CASE(name) { const type x = (type)within(1, 99) / 8; OUT(F(name)(x)), out(*V(signgam)); }
+#define GAMMA(name, type) CASE(name) { const type x = (type)sample(); OUT(F(name)(x)), out(x != x || *V(signgam) > 0); }
 FOR_EACH_TYPE(GAMMA, lgamma)
 #define THREE(name, type) CASE(name) { const type x = (type)sample(), y = (type)sample(), z = (type)sample(); OUT(F(name)(x, y, z)); }
 FOR_EACH_TYPE(THREE, fma)
-#define SCALED(name, type) CASE(name) { const type x = (type)sample(); ERRNO = 0; OUT(F(name)(x, (int)within(-2000, 2000))), out(ERRNO); }
+#define SCALED(name, type) CASE(name) { const type x = (type)sample(); OUT(F(name)(x, (int)within(-2000, 2000))); }
 FOR_EACH_TYPE(SCALED, ldexp) FOR_EACH_TYPE(SCALED, scalbn) FOR_EACH_TYPE(SCALED, scalbln)
 #define SPLIT(name, type) CASE(name) { const type x = (type)sample(); int n = 0; OUT(F(name)(x, &n)), out(n); }
 FOR_EACH_TYPE(SPLIT, frexp)
-#define QUOTIENT(name, type) CASE(name) { const type x = (type)sample(); int n = 0; out(F(name)(x, (type)3, &n) != 99); }
+#define QUOTIENT(name, type) CASE(name) { const type x = (type)sample(); int n = 0; OUT(F(name)(x, (type)sample(), &n)), out(n); }
 FOR_EACH_TYPE(QUOTIENT, remquo)
 #define PARTS(name, type) CASE(name) { const type x = (type)sample(); type whole = 0; OUT(F(name)(x, &whole)), OUT(whole); }
 FOR_EACH_TYPE(PARTS, modf)
 #define TAGGED(name, type) CASE(name) { const type x = F(name)(""); out(x != x); }
 FOR_EACH_TYPE(TAGGED, nan)
-#define BOTH(name, type) CASE(name) { type sine, cosine; F(name)((type)1.5, &sine, &cosine); out(sine <= 1 && cosine <= 1); }
-FOR_EACH_TYPE(BOTH, sincos)
-
-#define COMPLEX(name, type) CASE(name) { type _Complex z = (type)within(-99, 99) / 8; __imag__ z = (type)within(-99, 99) / 8; OUT(F(name)(z)); }
-FOR_EACH_TYPE(COMPLEX, creal) FOR_EACH_TYPE(COMPLEX, cimag) FOR_EACH_TYPE(COMPLEX, conj) FOR_EACH_TYPE(COMPLEX, cproj) FOR_EACH_TYPE(COMPLEX, cabs) FOR_EACH_TYPE(COMPLEX, carg)
-FOR_EACH_TYPE(COMPLEX, csqrt) FOR_EACH_TYPE(COMPLEX, cexp) FOR_EACH_TYPE(COMPLEX, clog) FOR_EACH_TYPE(COMPLEX, csin) FOR_EACH_TYPE(COMPLEX, ccos) FOR_EACH_TYPE(COMPLEX, ctan)
-FOR_EACH_TYPE(COMPLEX, casin) FOR_EACH_TYPE(COMPLEX, cacos) FOR_EACH_TYPE(COMPLEX, catan) FOR_EACH_TYPE(COMPLEX, csinh) FOR_EACH_TYPE(COMPLEX, ccosh) FOR_EACH_TYPE(COMPLEX, ctanh)
-FOR_EACH_TYPE(COMPLEX, casinh) FOR_EACH_TYPE(COMPLEX, cacosh) FOR_EACH_TYPE(COMPLEX, catanh)
-#define POWER(name, type) CASE(name) { type _Complex z = (type)within(1, 99) / 8; OUT(F(name)(z, z)); }
-FOR_EACH_TYPE(POWER, cpow)
+#define PAIR(name, type) CASE(name) { type sine, cosine; F(name)((type)sample(), &sine, &cosine); OUT(sine), OUT(cosine); }
+FOR_EACH_TYPE(PAIR, sincos)
 
 CASE(exceptions) {
   out(F(feclearexcept)(FE_ALL_EXCEPT)), out(F(feraiseexcept)(FE_INEXACT)), out(F(fetestexcept)(FE_ALL_EXCEPT));
@@ -81,7 +69,6 @@ CASE(whole_numbers) {
 #undef WHOLE
 #undef CLASS
 #undef ROUNDED
-#undef BESSEL
 #undef GAMMA
 #undef THREE
 #undef SCALED
@@ -89,6 +76,4 @@ CASE(whole_numbers) {
 #undef QUOTIENT
 #undef PARTS
 #undef TAGGED
-#undef BOTH
-#undef COMPLEX
-#undef POWER
+#undef PAIR

@@ -22,12 +22,9 @@ enum {
   _ISalnum
 };
 #endif
-/* Like glibc, these return the bit of the class for true. The locale argument is ignored. */
-#define CLASS(name, bit, ...)                                                               \
-  int(name)(int c) { return PRECONDITION(c >= -128 && c <= 255), (__VA_ARGS__) ? bit : 0; } \
-  int(name##_l)(int c, locale_t l) {                                                        \
-    return PRECONDITION(c >= -128 && c <= 255), (__VA_ARGS__) ? bit : 0;                    \
-  }
+/* Like glibc, these return the bit of the class for true. */
+#define CLASS(name, bit, ...) \
+  int(name)(int c) { return PRECONDITION(c >= -128 && c <= 255), (__VA_ARGS__) ? bit : 0; }
 
 CLASS(isupper, _ISupper, is(c, 'A', 'Z'))
 CLASS(islower, _ISlower, is(c, 'a', 'z'))
@@ -49,8 +46,6 @@ CLASS(ispunct, _ISpunct, is(c, '!', '/') || is(c, ':', '@') || is(c, '[', '`') |
 #endif
 int(tolower)(int c) { return is(c, 'A', 'Z') ? c - 'A' + 'a' : same_letter(c); }
 int(toupper)(int c) { return is(c, 'a', 'z') ? c - 'a' + 'A' : same_letter(c); }
-int(tolower_l)(int c, locale_t l) { return is(c, 'A', 'Z') ? c - 'A' + 'a' : same_letter(c); }
-int(toupper_l)(int c, locale_t l) { return is(c, 'a', 'z') ? c - 'a' + 'A' : same_letter(c); }
 int(isascii)(int c) { return is(c, 0, 127); }
 int(toascii)(int c) { return c & 127; }
 

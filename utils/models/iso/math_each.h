@@ -139,19 +139,6 @@ COMPUTES(erfc, x != x ? x : BETWEEN(0, 2))
 COMPUTES(tgamma, x != x || (x < 0 && OF(truncate_to_zero)(x) == x) ? NOT_A_NUMBER
                  : x == 0                                          ? AS_X(LARGE)
                                                                    : OF(any)())
-#ifdef __USE_MISC
-COMPUTES(j0, x != x ? x : BETWEEN(-1, 1))
-COMPUTES(j1, x != x ? x : BETWEEN(-1, 1))
-COMPUTES(y0, x != x || x < 0 ? NOT_A_NUMBER : x == 0 ? -LARGE : OF(any)())
-COMPUTES(y1, x != x || x < 0 ? NOT_A_NUMBER : x == 0 ? -LARGE : OF(any)())
-REAL_OF(OF(jn))
-REAL_OF(OF(yn))
-T OF(jn)(int n, T x) { return COMPUTED_BY(OF(jn), (n, x), x != x ? x : BETWEEN(-1, 1)); }
-T OF(yn)(int n, T x) {
-  return COMPUTED_BY(OF(yn), (n, x),
-                     OF(with_errno)(x != x || x < 0 ? NOT_A_NUMBER : OF(any)(), x, x));
-}
-#endif
 REAL_OF(OF(logb))
 T OF(logb)(T x) {
   return COMPUTED_BY(OF(logb), (x),
@@ -178,10 +165,10 @@ COMPUTES_2(pow, y == 0 || x == 1                                            ? 1
                 : x > 0 || (x == 0 && y > 0)                                ? BETWEEN(0, LARGE)
                                                                             : OF(any)())
 COMPUTES_2(atan2, x != x || y != y ? NOT_A_NUMBER : BETWEEN((T)-3.1416, (T)3.1416))
-COMPUTES_2(hypot, !OF(is_finite)(x) || !OF(is_finite)(y)
-                      ? OF(magnitude)(x + y)
-                      : BETWEEN(SIZE > OF(magnitude)(y) ? SIZE : OF(magnitude)(y),
-                                SIZE + OF(magnitude)(y)))
+COMPUTES_2(hypot, SIZE == LARGE || OF(magnitude)(y) == LARGE ? LARGE
+                  : x != x || y != y                         ? NOT_A_NUMBER
+                                     : BETWEEN(SIZE > OF(magnitude)(y) ? SIZE : OF(magnitude)(y),
+                                               SIZE + OF(magnitude)(y)))
 /* The remainder of x / y, or NaN if it is undefined. */
 #define REMAINDER(max, rest) \
   x != x || y != y || !OF(is_finite)(x) || y == 0 ? NOT_A_NUMBER : SIZE < (max) ? x : rest
@@ -191,9 +178,8 @@ COMPUTES_2(fmod, REMAINDER(OF(magnitude)(y), LIKE_X(0, OF(magnitude)(y))))
 COMPUTES_2(remainder, IEEE_REMAINDER)
 REAL_OF(OF(remquo))
 T OF(remquo)(T x, T y, int *times) {
-  return COMPUTED_BY(
-      OF(remquo), (x, y, times),
-      (*GUESS_AT(times) = __VERIFIER_nondet_int(), OF(with_errno)(IEEE_REMAINDER, x, y)));
+  return COMPUTED_BY(OF(remquo), (x, y, times),
+                     (*GUESS_AT(times) = __VERIFIER_nondet_int(), MAY_SET_ERRNO(), IEEE_REMAINDER));
 }
 /* fmin() and fmax() may return either of 0 and -0. */
 static _Bool OF(takes_second)(T x, T y) {
@@ -208,8 +194,8 @@ REAL_OF(OF(fma))
 T OF(fma)(T x, T y, T z) {
   return COMPUTED_BY(OF(fma), (x, y, z),
                      !OF(is_finite)(x) || !OF(is_finite)(y) || !OF(is_finite)(z)
-                         ? x * y + z
-                         : OF(with_errno)(OF(any)(), x, y));
+                         ? OF(is_finite)(x) && OF(is_finite)(y) ? z : x * y + z
+                         : (MAY_SET_ERRNO(), OF(any)()));
 }
 REAL_OF(OF(nextafter))
 T OF(nextafter)(T x, T y) {

@@ -120,13 +120,14 @@ __sighandler_t sysv_signal(int number, __sighandler_t handler) {
 int sigaction(int number, const struct sigaction *__restrict next,
               struct sigaction *__restrict old) {
   const struct sigaction copy = next ? *next : (struct sigaction){.sa_flags = 0};
-  if (is_invalid(number))
+  /* The dispositions of these two can be read, but not changed. */
+  if ((next || (number != SIGKILL && number != SIGSTOP)) && is_invalid(number))
     return -1;
   if (old) {
     const __sighandler_t was = disposition(number);
     __model_bytes(old, sizeof *old);
     old->sa_handler = was;
-    old->sa_flags = flags[number - 1];
+    old->sa_flags = flags[number - 1] | (old->sa_flags & 1 << 26 /* glibc adds SA_RESTORER */);
   }
   if (next)
     install(number, copy.sa_handler, copy.sa_flags);
@@ -190,10 +191,13 @@ int sigdelset(sigset_t *set, int number) {
   return (void)number, __model_bytes(set, sizeof *set), __model_status();
 }
 int sigismember(const sigset_t *set, int number) {
-  return (void)*set, (void)number, (int)__model_within(-1, 1);
+  const int result = ((void)*set, (void)number, (int)__model_within(-1, 1));
+  if (result < 0)
+    errno = EINVAL;
+  return result;
 }
 int sigprocmask(int how, const sigset_t *__restrict set, sigset_t *__restrict old) {
-  (void)how, (void)set;
+  __model_reads(set, set ? sizeof(long) : 0);
   if (old)
     __model_bytes(old, sizeof *old);
   return __model_status();
@@ -219,9 +223,6 @@ int sigtimedwait(const sigset_t *__restrict set, siginfo_t *__restrict to,
   return waited(to);
 }
 int sigqueue(pid_t process, int number, const union sigval value) { return __model_status(); }
-int sigisemptyset(const sigset_t *set) { return (void)*set, __VERIFIER_nondet_bool(); }
-void psiginfo(const siginfo_t *info, const char *text) { (void)info->si_signo; }
-STATUS(siginterrupt, int number, int interrupts)
-void psignal(int number, const char *text) {}
+void psignal(int number, const char *text) { COMPLAINS(); }
 int __libc_current_sigrtmin(void) { return 34; }
 int __libc_current_sigrtmax(void) { return 64; }

@@ -293,8 +293,6 @@ static int close_stream(FILE *f) {
   return flush_memstream(s) ? EOF : __model_status();
 }
 int fclose(FILE *f) { return close_stream(f); }
-void *__model_stream(const char *path, const char *mode) { return open_stream(path, mode); }
-int __model_stream_ends(void *f) { return close_stream(f); }
 int pclose(FILE *f) {
   struct stream *s = (struct stream *)f;
 #ifndef __MODEL_CLOSES_LAST
@@ -403,7 +401,8 @@ char *fgets_unlocked(char *to, int size, FILE *f) {
   return read_line(to, size, (struct stream *)f);
 }
 char *__fgets_chk(char *to, size_t capacity, int size, FILE *f) {
-  return read_line(to, size, (struct stream *)f);
+  /* Some versions of glibc fail if there is room for the terminator only. */
+  return size == 1 && __VERIFIER_nondet_bool() ? 0 : read_line(to, size, (struct stream *)f);
 }
 
 /* Returns the size of a new buffer for a line of NEEDED bytes. glibc starts with 120 and at least
@@ -555,8 +554,10 @@ __off64_t ftello64(FILE *f) { return position_or_error((struct stream *)f); }
 #ifdef __MODEL_ASKS_FOR_NO_ERROR
 #define note_failure(f, condition) ((void)0)
 #define has_any_failed 0
+#define has_complained 0
 #else
-static _Bool has_any_failed;
+static _Bool has_any_failed, has_complained;
+void __model_complains(void) { has_complained = 1; }
 static void note_failure(void *f, _Bool condition) {
   if (condition)
     *(f ? &((struct stream *)f)->has_failed : &has_any_failed) = 1;
@@ -564,10 +565,16 @@ static void note_failure(void *f, _Bool condition) {
 #endif
 static int has_failed(struct stream *s) {
   check_not_closed(s);
-  if (has_any_failed && (s->is_output || s == &standard[1] || s == &standard[2]) &&
+  if (((has_any_failed && (s->is_output || s == &standard[1] || s == &standard[2])) ||
+       (has_complained && s == &standard[2])) &&
       __VERIFIER_nondet_bool())
     s->has_failed = 1;
   return s->has_failed;
+}
+_Bool __model_stream_fails(void *f, _Bool fails) {
+  check_open((struct stream *)f);
+  note_failure(f, fails);
+  return fails;
 }
 int ferror(FILE *f) { return has_failed((struct stream *)f); }
 int ferror_unlocked(FILE *f) { return has_failed((struct stream *)f); }
@@ -608,9 +615,12 @@ static size_t write_all(const void *from, size_t size, size_t count, FILE *f) {
   check_open((struct stream *)f);
   size_t done = (size_t)__VERIFIER_nondet_long();
   done = done < count ? done : count;
-  note_failure(f, done < count);
+  /* A line-buffered stream may accept all items, and then fail to flush them. */
+  note_failure(f, done < count || __model_rarely());
   if (done < count)
     __model_fail(0);
+  else
+    MAY_SET_ERRNO();
   IF_NATIVE(if (f != stdout && f != stderr) __transver_writes(f, from, (long)(done * size)))
   fill_block((struct stream *)f);
   return done;
@@ -636,6 +646,7 @@ int getw(FILE *f) {
 void perror(const char *s) {
   if (s)
     READS_STRING(s);
+  COMPLAINS();
 }
 
 /* The contents of a buffer are indeterminate while the stream uses it. */
@@ -658,7 +669,7 @@ int setvbuf(FILE *f, char *buffer, int mode, size_t size) {
 void setbuf(FILE *f, char *buffer) { buffer_at(f, buffer, BUFSIZ); }
 void setlinebuf(FILE *f) { check_open((struct stream *)f); }
 int remove(const char *path) {
-  const int result = (READS_STRING(path), __model_status());
+  const int result = (READS_STRING(path), MAY_SET_ERRNO(), __model_status());
   IF_NATIVE(if (result == 0) __transver_renames(path, 0))
   return result;
 }
@@ -773,28 +784,18 @@ int putchar_unlocked(int c) { return written((unsigned char)c); }
 void flockfile(FILE *f) { check_open((struct stream *)f); }
 void funlockfile(FILE *f) { check_open((struct stream *)f); }
 
-static char *temporary_name(char *to) {
+char *tmpnam(char *to) {
   static char name[L_tmpnam];
   to = to ? to : name;
+  MAY_SET_ERRNO();
   if (__VERIFIER_nondet_bool())
     return 0;
   __model_text(to, L_tmpnam);
   return to;
 }
-char *tmpnam(char *to) { return temporary_name(to); }
-char *tmpnam_r(char *to) { return to ? temporary_name(to) : 0; }
-char *tempnam(const char *directory, const char *begin) { return NEW_PATH(); }
-char *ctermid(char *to) {
-  static char name[L_ctermid];
-  to = to ? to : name;
-  __model_text(to, L_ctermid);
-  return to;
-}
+char *tempnam(const char *directory, const char *begin) { return MAY_SET_ERRNO(), NEW_PATH(); }
 void setbuffer(FILE *f, char *buffer, size_t size) { buffer_at(f, buffer, size); }
-int ftrylockfile(FILE *f) { return __VERIFIER_nondet_bool(); }
-int renameat2(int directory, const char *old, int other, const char *new, unsigned flags) {
-  return READS_STRING(old), READS_STRING(new), __model_status();
-}
+int ftrylockfile(FILE *f) { return __model_natural(); }
 int renameat(int directory, const char *old, int other, const char *new) {
   return READS_STRING(old), READS_STRING(new), __model_status();
 }
@@ -802,11 +803,11 @@ int renameat(int directory, const char *old, int other, const char *new) {
 /* <stdio_ext.h> */
 size_t __fpending(FILE *f) { return (size_t)__model_natural(); }
 size_t __fbufsize(FILE *f) { return (size_t)__model_natural(); }
-int __freading(FILE *f) { return __VERIFIER_nondet_bool(); }
-int __fwriting(FILE *f) { return __VERIFIER_nondet_bool(); }
-int __freadable(FILE *f) { return __VERIFIER_nondet_bool(); }
-int __fwritable(FILE *f) { return __VERIFIER_nondet_bool(); }
-int __flbf(FILE *f) { return __VERIFIER_nondet_bool(); }
+int __freading(FILE *f) { return __model_natural(); }
+int __fwriting(FILE *f) { return __model_natural(); }
+int __freadable(FILE *f) { return __model_natural(); }
+int __fwritable(FILE *f) { return __model_natural(); }
+int __flbf(FILE *f) { return __model_natural(); }
 void __fpurge(FILE *f) { BEYOND(1, discarding_buffered_input); }
 int __fsetlocking(FILE *f, int kind) { return (int)__model_within(1, 2); }
 
@@ -817,13 +818,13 @@ int __printf_chk(int flag, const char *format, ...) {
 }
 int __fprintf_chk(FILE *f, int flag, const char *format, ...) {
   (void)flag;
-  LISTED(printed(f, format, list));
+  LISTED(printed_to(f, format, list));
 }
 int __vprintf_chk(int flag, const char *format, va_list list) {
   return (void)flag, printed(0, format, list);
 }
 int __vfprintf_chk(FILE *f, int flag, const char *format, va_list list) {
-  return (void)flag, printed(f, format, list);
+  return (void)flag, printed_to(f, format, list);
 }
 int __sprintf_chk(char *to, int flag, size_t capacity, const char *format, ...) {
   (void)flag, (void)capacity;

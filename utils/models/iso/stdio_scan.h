@@ -24,6 +24,9 @@ static void store_integer(void *to, char length, long long value) {
   }
 }
 
+/* An error while looking ahead does not undo the conversions. */
+#define may_fail_after_scan(s) note_failure(s, __VERIFIER_nondet_bool())
+
 #ifdef __MODEL_RUNS
 /* The longest string that a native execution scans. */
 enum { max_scanned_length = 1 << 20 };
@@ -142,6 +145,7 @@ static int scan(const void *stream, const char *format, va_list list) {
     const long width = c.width;
     if (kind == 0)
       break;
+    BEYOND_UNWINDING(kind == '$' || kind == '\'' || kind == 'I' || kind == 'b', this_conversion);
     may_fail |= c.follows_literal || (!c.is_kept && kind != 'n');
     if (!c.is_kept)
       continue;
@@ -325,8 +329,8 @@ static int scan_file(struct stream *s, long available, const char *format, va_li
     return EOF;
   if (guess >= 0)
     left = __model_within(0, available - (guess > 0));
-  if (guess >= 0 && left == 0)
-    (void)__VERIFIER_nondet_bool();
+  if (guess >= 0 && left == 0 && !__VERIFIER_nondet_bool())
+    may_fail_after_scan(s);
   const char *text = __transver_text(key, -1, &size);
   if (left == 0 || size == 0)
     __transver_ends(key);
@@ -389,6 +393,8 @@ int __model_scan_ends(void *file, long available, int result) {
   s->at = s->size - left;
   if (left == 0 && __VERIFIER_nondet_bool())
     s->has_ended = 1;
+  else if (left == 0)
+    may_fail_after_scan(s);
   return result;
 }
 int __model_scan(void *file, const char *format, va_list list) {

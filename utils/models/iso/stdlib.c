@@ -2,7 +2,6 @@
 /* <stdlib.h> */
 #include "models.h"
 #include <limits.h>
-#include <locale.h>
 #include <malloc.h>
 #include <stdlib.h>
 
@@ -336,32 +335,14 @@ double strtod(const char *__restrict s, char **__restrict end) {
 float strtof(const char *__restrict s, char **__restrict end) {
   return COMPUTED(strtof, (s, end), (float)floating(s, end));
 }
+/* Only for small integers is the result certain to be a double. */
+static double as_long_double(double value) {
+  BEYOND_UNWINDING(!(value > -1e15 && value < 1e15 && value == (double)(long long)value),
+                   the_precision_of_long_double);
+  return value;
+}
 long double strtold(const char *__restrict s, char **__restrict end) {
-  return COMPUTED(strtold, (s, end), floating(s, end));
-}
-
-/* The locale argument is ignored. */
-double strtod_l(const char *__restrict s, char **__restrict end, locale_t l) {
-  return COMPUTED(strtod, (s, end), floating(s, end));
-}
-float strtof_l(const char *__restrict s, char **__restrict end, locale_t l) {
-  return COMPUTED(strtof, (s, end), (float)floating(s, end));
-}
-long double strtold_l(const char *__restrict s, char **__restrict end, locale_t l) {
-  return COMPUTED(strtold, (s, end), floating(s, end));
-}
-long strtol_l(const char *__restrict s, char **__restrict end, int base, locale_t l) {
-  return (long)__model_integer(s, end, base, LONG_MIN, LONG_MAX);
-}
-long long strtoll_l(const char *__restrict s, char **__restrict end, int base, locale_t l) {
-  return __model_integer(s, end, base, LLONG_MIN, LLONG_MAX);
-}
-unsigned long strtoul_l(const char *__restrict s, char **__restrict end, int base, locale_t l) {
-  return (unsigned long)__model_unsigned(s, end, base, ULONG_MAX);
-}
-unsigned long long strtoull_l(const char *__restrict s, char **__restrict end, int base,
-                              locale_t l) {
-  return __model_unsigned(s, end, base, ULLONG_MAX);
+  return COMPUTED(strtold, (s, end), as_long_double(floating(s, end)));
 }
 
 int abs(int value) { return value < 0 ? -value : value; }
@@ -371,21 +352,13 @@ div_t div(int a, int b) { return (div_t){a / b, a % b}; }
 ldiv_t ldiv(long a, long b) { return (ldiv_t){a / b, a % b}; }
 lldiv_t lldiv(long long a, long long b) { return (lldiv_t){a / b, a % b}; }
 
-static double drand48_value(void) {
+double drand48(void) {
   const double value = __VERIFIER_nondet_double();
   return value >= 0 && value < 1 ? value : 0;
 }
-double drand48(void) { return drand48_value(); }
 long lrand48(void) { return __model_natural(); }
 long mrand48(void) { return __VERIFIER_nondet_int(); }
 void srand48(long seed) { (void)seed; }
-void lcong48(unsigned short state[7]) { __model_reads(state, 7 * sizeof *state); }
-unsigned short *seed48(unsigned short state[3]) {
-  static unsigned short before[3];
-  __model_reads(state, 3 * sizeof *state);
-  __model_uses(before, sizeof before);
-  return before;
-}
 
 /* qsort() is not stable, so equal elements may end up in any order. */
 static _Bool goes_before(int order) {
@@ -442,6 +415,7 @@ void *bsearch(const void *key, const void *base, size_t count, size_t size,
 int system(const char *command) {
   if (command)
     READS_STRING(command);
+  MAY_SET_ERRNO();
   return __VERIFIER_nondet_int();
 }
 int posix_memalign(void **to, size_t alignment, size_t size) {
@@ -485,9 +459,14 @@ static _Bool fill_name(char *name, int last) {
     errno = EINVAL;
     return 0;
   }
+  char *to = name + length - last - 6;
+  if (to[0] != 'X' || to[1] != 'X' || to[2] != 'X' || to[3] != 'X' || to[4] != 'X' ||
+      to[5] != 'X') {
+    errno = EINVAL;
+    return 0;
+  }
   /* The portable file name characters, except the period. */
   static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
-  char *to = name + length - last - 6;
   for (int i = 0; i < 6; i++)
     to[i] = letters[__VERIFIER_nondet_uchar() % (sizeof letters - 1)];
   return 1;
@@ -507,6 +486,7 @@ char *mkdtemp(char *name) {
   return fill_name(name, 0) && !__VERIFIER_nondet_bool() ? name : __model_nothing();
 }
 char *mktemp(char *name) {
+  MAY_SET_ERRNO();
   if (!fill_name(name, 0) || __VERIFIER_nondet_bool())
     *name = 0;
   return name;
@@ -514,10 +494,16 @@ char *mktemp(char *name) {
 
 /* Writes an absolute path to TO, or to a new allocation if TO is null. */
 static char *absolute_path(const char *path, char *to) {
-  if (!path || (READS_STRING(path), !*path) || __VERIFIER_nondet_bool())
+  if (!path || (READS_STRING(path), !*path))
     return __model_nothing();
+  /* The buffer receives the prefixes of the path, also if one of them does not exist. */
   if (to)
-    __model_text(to, 4096);
+    __model_may_use(to, 4096);
+  if (__VERIFIER_nondet_bool())
+    return __model_nothing();
+  MAY_SET_ERRNO();
+  if (to)
+    __model_text(to + 1, 4095);
   else if (!(to = NEW_PATH()))
     return 0;
   to[0] = '/';
@@ -535,28 +521,6 @@ unsigned arc4random_uniform(unsigned max) {
   return max ? value % max : 0;
 }
 void arc4random_buf(void *to, size_t size) { __model_bytes(to, size); }
-/* Sets the state buffer of random() and returns the previous one. */
-static char *keep_state(char *at) {
-  static char own[128], *now = own;
-  char *const before = now;
-  now = at;
-  return before;
-}
-char *initstate(unsigned seed, char *state, size_t size) {
-  BEYOND(1, a_random_state_in_the_memory_of_the_program);
-  if (size < 8)
-    return __model_nothing();
-  __model_uses(state, size);
-  return keep_state(state);
-}
-char *setstate(char *state) { return (void)*state, keep_state(state); }
-/* Advances a 48-bit generator state. */
-static void step_48(unsigned short state[3]) {
-  (void)*state, __model_uses(state, 3 * sizeof *state);
-}
-double erand48(unsigned short state[3]) { return step_48(state), drand48_value(); }
-long nrand48(unsigned short state[3]) { return step_48(state), __model_natural(); }
-long jrand48(unsigned short state[3]) { return step_48(state), __VERIFIER_nondet_int(); }
 
 int clearenv(void) {
   variable_count = 0;
@@ -571,70 +535,4 @@ int getloadavg(double to[], int count) {
   }
   return got;
 }
-/* Parses one item of a list such as `name=value,name`. */
-int getsubopt(char **__restrict at, char *const *__restrict names, char **__restrict value) {
-  char *word = *at, *end = word;
-  if (!*word)
-    return -1;
-  while (*end && *end != ',')
-    end++;
-  *at = *end ? end + 1 : end;
-  *end = 0;
-  char *mark = word;
-  while (*mark && *mark != '=')
-    mark++;
-  for (int i = 0; names[i]; i++) {
-    size_t n = 0;
-    while (word + n < mark && names[i][n] == word[n])
-      n++;
-    if (word + n == mark && !names[i][n]) {
-      *value = *mark ? mark + 1 : 0;
-      return i;
-    }
-  }
-  *value = word;
-  return -1;
-}
 int rpmatch(const char *answer) { return READS_STRING(answer), (int)__model_within(-1, 1); }
-int posix_openpt(int flags) { return __model_descriptor(); }
-int grantpt(int file) { return __model_status(); }
-int unlockpt(int file) { return __model_status(); }
-int getpt(void) { return __model_descriptor(); }
-int ptsname_r(int file, char *to, size_t size) {
-  if (size == 0 || __VERIFIER_nondet_bool())
-    return size ? __model_fail(ENOTTY) : ERANGE;
-  __model_text(to, size);
-  return 0;
-}
-char *ptsname(int file) {
-  static char name[32];
-  if (__VERIFIER_nondet_bool())
-    return __model_nothing();
-  __model_text(name, sizeof name);
-  return name;
-}
-
-/* Obsolete conversions between numbers and strings. */
-REAL(a64l)
-REAL(l64a)
-REAL(gcvt)
-REAL(ecvt)
-REAL(fcvt)
-long a64l(const char *text) { return (void)*text, COMPUTED(a64l, (text), __VERIFIER_nondet_int()); }
-static char digits_text[384];
-static char *any_digits(void) { return __model_text(digits_text, sizeof digits_text), digits_text; }
-char *l64a(long value) {
-  return COMPUTED(l64a, (value), (__model_text(digits_text, 7), digits_text));
-}
-char *gcvt(double value, int digits, char *to) {
-  const size_t max = digits < 1 ? 1 : digits > 17 ? 17 : (size_t)digits;
-  return COMPUTED(gcvt, (value, digits, to), (__model_text(to, max + 8), to));
-}
-#define DIGITS(name)                                                                         \
-  char *name(double value, int digits, int *__restrict point, int *__restrict is_negative) { \
-    *point = (int)__model_within(-400, 400);                                                 \
-    *is_negative = __VERIFIER_nondet_bool();                                                 \
-    return COMPUTED(name, (value, digits, point, is_negative), any_digits());                \
-  }
-DIGITS(ecvt)
-DIGITS(fcvt)

@@ -130,18 +130,14 @@ int strcmp(const char *a, const char *b) {
 int strncmp(const char *a, const char *b, size_t max) {
   return COMPARED(strncmp, (a, b, max), compare(a, b, max));
 }
-/* The collation order depends on the locale, but only equal strings compare equal. */
-static int compare_words(const char *a, const char *b) {
-  return __model_sign(compare(a, b, (size_t)-1) == 0 ? 0 : __VERIFIER_nondet_bool() ? -1 : 1);
-}
-int strcoll_l(const char *a, const char *b, locale_t l) { return compare_words(a, b); }
-#ifdef __MODEL_HAS_ONE_ORDER
 int strcoll(const char *a, const char *b) {
+#ifdef __MODEL_HAS_ONE_ORDER
   return COMPARED(strcmp, (a, b), compare(a, b, (size_t)-1));
-}
 #else
-int strcoll(const char *a, const char *b) { return compare_words(a, b); }
+  /* The collation order depends on the locale, but only equal strings compare equal. */
+  return __model_sign(compare(a, b, (size_t)-1) == 0 ? 0 : __VERIFIER_nondet_bool() ? -1 : 1);
 #endif
+}
 
 char *strcpy(char *to, const char *from) {
   copy_text(to, from);
@@ -186,6 +182,7 @@ char *strncat(char *to, const char *from, size_t max) { return append_some(to, f
 char *__strncat_chk(char *to, const char *from, size_t max, size_t capacity) {
   return append_some(to, from, max);
 }
+#ifndef __MODEL_HAS_ONE_ORDER
 /* Writes an arbitrary collation key for a string of LENGTH characters. */
 static size_t transform(char *to, size_t length, size_t size) {
   const size_t other = (size_t)__model_within((long)length, 8 * (long)length + 8);
@@ -194,9 +191,7 @@ static size_t transform(char *to, size_t length, size_t size) {
     to[other] = 0;
   return other;
 }
-size_t strxfrm_l(char *to, const char *from, size_t size, locale_t l) {
-  return transform(to, length(from), size);
-}
+#endif
 size_t strxfrm(char *to, const char *from, size_t size) {
   size_t n = length(from);
 #ifndef __MODEL_HAS_ONE_ORDER
@@ -316,13 +311,11 @@ REAL(strsignal)
 REAL(__xpg_strerror_r)
 char *strerror(int error) { return (void)error, COMPUTED(strerror, (error), message()); }
 char *strsignal(int number) { return (void)number, COMPUTED(strsignal, (number), message()); }
-char *strerror_l(int error, locale_t l) { return message(); }
 static int write_message(char *to, size_t size) {
   const int failure = __VERIFIER_nondet_bool() ? EINVAL : ERANGE;
   if (size == 0)
     return failure;
-  __model_bytes(to, size - 1);
-  to[size - 1] = 0;
+  __model_text(to, size);
   return __VERIFIER_nondet_bool() ? failure : 0;
 }
 int __xpg_strerror_r(int error, char *to, size_t size) {
@@ -371,10 +364,6 @@ static int compare_versions(const char *a, const char *b) {
   return __VERIFIER_nondet_bool() ? -1 : 1;
 }
 int strverscmp(const char *a, const char *b) { return __model_sign(compare_versions(a, b)); }
-const char *sigabbrev_np(int number) { return __VERIFIER_nondet_bool() ? 0 : message(); }
-const char *sigdescr_np(int number) { return __VERIFIER_nondet_bool() ? 0 : message(); }
-const char *strerrorname_np(int number) { return __VERIFIER_nondet_bool() ? 0 : message(); }
-const char *strerrordesc_np(int number) { return __VERIFIER_nondet_bool() ? 0 : message(); }
 static const char *file_name(const char *path) {
   const char *name = path;
   for (; *path; path++)

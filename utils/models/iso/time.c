@@ -20,7 +20,10 @@ clock_t clock(void) {
   used = __model_within(used, (long)(__model_most_seconds * 1000000LL));
   return used;
 }
-double difftime(time_t a, time_t b) { return (double)a - (double)b; }
+double difftime(time_t a, time_t b) {
+  const unsigned long long x = (unsigned long long)a, y = (unsigned long long)b;
+  return a < b ? -(double)(y - x) : (double)(x - y); /* rounds only once */
+}
 
 /* The names of the local time zone, set by the functions that use local time. */
 #ifdef __MODEL_HAS_NO_ZONE
@@ -49,10 +52,12 @@ static long in_zone(long east) {
     struct {
       char name[64], value[32];
     } zone = {"TZ"};
-    const long far = east < 0 ? -east : east;
-    const int size =
-        __model_real_snprintf(zone.value, sizeof zone.value, "ANY%c%ld:%02ld:%02ld",
-                              east < 0 ? '+' : '-', far / 3600, far / 60 % 60, far % 60);
+    /* An offset has less than 25 hours, to which a permanent summer time adds one. */
+    const _Bool is_summer = east >= 25 * 3600;
+    const long far = east < 0 ? -east : east - is_summer * 3600;
+    const int size = __model_real_snprintf(zone.value, sizeof zone.value, "ANY%c%ld:%02ld:%02ld%s",
+                                           east < 0 ? '+' : '-', far / 3600, far / 60 % 60,
+                                           far % 60, is_summer ? "DST,0/-99,J365/99" : "");
     __model_real_setenv(zone.name, zone.value, 1);
     __model_real_tzset();
     GIVEN(1, 'v', &zone, sizeof zone.name + size + 1);
@@ -63,10 +68,12 @@ static long in_zone(long east) {
 #else
 #define in_zone(east) (east)
 #endif
-enum { day = 86400 };
-#define ANY_ZONE() in_zone(__model_within(1 - day, day - 1))
+/* The offsets that TZ can state. */
+enum { day = 86400, max_west = 25 * 3600 - 1, max_east = 26 * 3600 - 1 };
+#define ANY_ZONE() in_zone(__model_within(-max_west, max_east))
 
 static void add_zone(long east, struct tm *to) {
+  MAY_SET_ERRNO(); /* glibc looks for a file that describes the zone. */
   to->tm_isdst = (int)__model_within(-1, 1);
 #ifdef __USE_MISC
   to->tm_gmtoff = east;
@@ -92,7 +99,7 @@ static struct tm *date_in(long long year, struct tm *to) {
   to->tm_year = (int)year;
   to->tm_wday = (int)__model_within(0, 6);
   to->tm_yday = (int)__model_within(0, 365);
-  add_zone(__model_within(-day, day), to);
+  add_zone(__model_within(-max_west, max_east), to);
   return to;
 }
 static struct tm *date(struct tm *to) { return date_in(__VERIFIER_nondet_int(), to); }
@@ -103,12 +110,12 @@ static struct tm *date(struct tm *to) { return date_in(__VERIFIER_nondet_int(), 
 static struct tm *date_of(time_t time, long east, struct tm *to) {
   if (time < 0 || time > LAST_SECOND)
     return date_in(70 + time / 31556952 + __model_within(-2, 1), to);
-  /* Count from 1969-12-31. A day has 128 * 675 seconds, which allows cheaper 32-bit division. */
-  const unsigned long long moment = (unsigned long long)time + (unsigned long long)(east + day);
+  /* Count from 1969-12-30. A day has 128 * 675 seconds, which allows cheaper 32-bit division. */
+  const unsigned long long moment = (unsigned long long)time + (unsigned long long)(east + 2 * day);
   const unsigned parts = (unsigned)(moment / 128),
                  second = parts % 675 * 128 + (unsigned)(moment % 128);
   /* Count from March 1 of year 0, so that a leap day is the last day of its year. */
-  const unsigned days = parts / 675 + 719467, of_era = days % 146097;
+  const unsigned days = parts / 675 + 719466, of_era = days % 146097;
   const unsigned years = (of_era - of_era / 1460 + of_era / 36524 - of_era / 146096) / 365;
   const unsigned of_year = of_era - (365 * years + years / 4 - years / 100),
                  month = (5 * of_year + 2) / 153;
@@ -132,10 +139,11 @@ REAL(mktime)
 REAL(timegm)
 struct tm *localtime_r(const time_t *__restrict from, struct tm *__restrict to) {
   const long east = ANY_ZONE();
-  return (void)*from, COMPUTED(localtime_r, (from, to), date_of(*from, east, GUESS_AT(to)));
+  return (void)*from, find_zone(),
+         COMPUTED(localtime_r, (from, to), date_of(*from, east, GUESS_AT(to)));
 }
 struct tm *gmtime_r(const time_t *__restrict from, struct tm *__restrict to) {
-  return (void)*from, COMPUTED(gmtime_r, (from, to), date_of(*from, 0, GUESS_AT(to)));
+  return (void)*from, find_zone(), COMPUTED(gmtime_r, (from, to), date_of(*from, 0, GUESS_AT(to)));
 }
 static struct tm shared;
 struct tm *localtime(const time_t *from) {
@@ -143,7 +151,7 @@ struct tm *localtime(const time_t *from) {
   return (void)*from, find_zone(), COMPUTED(localtime, (from), date_of(*from, east, &shared));
 }
 struct tm *gmtime(const time_t *from) {
-  return (void)*from, COMPUTED(gmtime, (from), date_of(*from, 0, &shared));
+  return (void)*from, find_zone(), COMPUTED(gmtime, (from), date_of(*from, 0, &shared));
 }
 #define READS_DATE(of)                                                                             \
   ((void)*(of), (void)(of)->tm_year, (void)(of)->tm_mon, (void)(of)->tm_mday, (void)(of)->tm_hour, \
@@ -154,13 +162,13 @@ time_t mktime(struct tm *from) {
          COMPUTED(mktime, (from), seconds(GUESS_AT(from)));
 }
 time_t timegm(struct tm *from) {
-  return READS_DATE(from), COMPUTED(timegm, (from), seconds(GUESS_AT(from)));
+  return READS_DATE(from), find_zone(), COMPUTED(timegm, (from), seconds(GUESS_AT(from)));
 }
 
 /* Writes arbitrary text in the layout of asctime(): "Thu Jan  1 00:00:00 1970\n". */
 static char *print_date(char *to) {
-  if (__VERIFIER_nondet_bool())
-    return 0;
+  if (__VERIFIER_nondet_bool()) /* A date that does not fit is truncated. */
+    return __model_may_use(to, 26), __model_nothing();
   const long length = __model_within(22, 25); /* the year has up to four digits */
   __model_bytes(to, 26);
   to[length - 1] = '\n';
@@ -176,7 +184,7 @@ static char *print_any_date(_Bool has_short_fields) {
   static char text[68];
   const long length = __model_within(22, has_short_fields ? 32 : 67);
   if (__VERIFIER_nondet_bool())
-    return 0;
+    return __model_nothing();
   __model_bytes(text, (size_t)length);
   text[length - 1] = '\n';
   text[length] = 0;
@@ -199,7 +207,8 @@ char *asctime_r(const struct tm *__restrict from, char *__restrict to) {
   return (void)*from, COMPUTED(asctime_r, (from, to), print_date(to));
 }
 char *ctime_r(const time_t *__restrict from, char *__restrict to) {
-  return (void)*from, (void)in_zone(0), COMPUTED(ctime_r, (from, to), print_date(to));
+  return (void)*from, (void)in_zone(0), find_zone(), MAY_SET_ERRNO(),
+         COMPUTED(ctime_r, (from, to), print_date(to));
 }
 #ifdef __MODEL_DATES_FIT
 #define FITS(of) HAS_SHORT_FIELDS(of)
@@ -212,7 +221,8 @@ static size_t print_any(char *to, size_t size, const struct tm *from) {
     return __model_bytes(to, size), 0;
   if (size == 0)
     return 0;
-  const size_t length = (size_t)__model_within(0, size > 1 << 20 ? 1 << 20 : (long)size - 1);
+  const size_t length =
+      (size_t)__model_within(0, size > __LONG_MAX__ ? __LONG_MAX__ : (long)size - 1);
   __model_bytes(to, length);
   to[length] = 0;
   return length;
@@ -224,13 +234,7 @@ static size_t print_any(char *to, size_t size, const struct tm *from) {
 #endif
 size_t strftime(char *__restrict to, size_t size, const char *__restrict format,
                 const struct tm *__restrict from) {
-  return READS_STRING(format), READS_DATE(from), READS_ZONE(from),
-         COMPUTED(strftime, (to, size, format, from), print_any(to, size, from));
-}
-
-size_t strftime_l(char *__restrict to, size_t size, const char *__restrict format,
-                  const struct tm *__restrict from, locale_t l) {
-  return READS_STRING(format), READS_DATE(from), READS_ZONE(from),
+  return READS_STRING(format), READS_DATE(from), READS_ZONE(from), find_zone(), MAY_SET_ERRNO(),
          COMPUTED(strftime, (to, size, format, from), print_any(to, size, from));
 }
 
@@ -275,7 +279,9 @@ int clock_getres(clockid_t id, struct timespec *to) {
     *to = (struct timespec){0, __model_within(1, 999999999)};
   return 0;
 }
-int timespec_get(struct timespec *to, int base) { return read_clock(to) ? 0 : base; }
+int timespec_get(struct timespec *to, int base) {
+  return (base != 1 /* TIME_UTC */ && __VERIFIER_nondet_bool()) || read_clock(to) ? 0 : base;
+}
 int nanosleep(const struct timespec *time, struct timespec *left) {
   __model_took();
   const time_t max = time->tv_sec;
@@ -287,20 +293,7 @@ int nanosleep(const struct timespec *time, struct timespec *left) {
   }
   return __model_fail(-1);
 }
-void tzset(void) { find_zone(); }
-/* Timers send signals (signal.c). timer_create() has no model because it may start threads. */
-FILLS(timer_gettime, timer_t timer, struct itimerspec *to)
-int timer_settime(timer_t timer, int flags, const struct itimerspec *__restrict from,
-                  struct itimerspec *__restrict old) {
-  (void)*from;
-  return __model_old(old), __model_status();
-}
-STATUS(timer_delete, timer_t timer)
-int timer_getoverrun(timer_t timer) { return __model_number(); }
-int clock_getcpuclockid(pid_t process, clockid_t *to) {
-  return __model_bytes(to, sizeof *to), __model_natural();
-}
-READS_FROM(clock_settime, clockid_t id, const struct timespec *from)
+void tzset(void) { find_zone(), MAY_SET_ERRNO(); }
 int clock_nanosleep(clockid_t id, int flags, const struct timespec *time, struct timespec *left) {
   (void)*time, __model_took();
   if (left && __VERIFIER_nondet_bool())

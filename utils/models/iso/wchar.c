@@ -6,7 +6,6 @@
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <time.h>
 #include <wchar.h>
 
 static size_t length(const wchar_t *s) {
@@ -88,64 +87,13 @@ wchar_t *wmemset(wchar_t *to, wchar_t c, size_t size) {
   return to;
 }
 
-int wcscoll(const wchar_t *a, const wchar_t *b) { return compare(a, b, (size_t)-1); }
-int wcscoll_l(const wchar_t *a, const wchar_t *b, locale_t l) {
-  return __model_sign(compare(a, b, (size_t)-1) == 0 ? 0 : __VERIFIER_nondet_bool() ? -1 : 1);
-}
-static size_t transform(wchar_t *to, const wchar_t *from, size_t size) {
-  const size_t n = length(from);
-  if (size)
-    copy(to, from, n < size ? n + 1 : size);
-  return n;
-}
-size_t wcsxfrm(wchar_t *__restrict to, const wchar_t *__restrict from, size_t size) {
-  return transform(to, from, size);
-}
-/* The collation key depends on the locale and is arbitrary. */
-size_t wcsxfrm_l(wchar_t *__restrict to, const wchar_t *__restrict from, size_t size, locale_t l) {
-  const long least = (long)length(from);
-  const size_t other = (size_t)__model_within(least, 8 * least + 8);
-  __model_bytes(to, (other < size ? other + 1 : size) * sizeof *to);
-  if (other < size)
-    to[other] = 0;
-  return other;
-}
-wchar_t *wcpcpy(wchar_t *__restrict to, const wchar_t *__restrict from) {
-  const size_t n = length(from);
-  copy(to, from, n + 1);
-  return to + n;
-}
-wchar_t *wcpncpy(wchar_t *__restrict to, const wchar_t *__restrict from, size_t size) {
-  size_t n = 0;
-  for (; n < size && from[n]; n++)
-    to[n] = from[n];
-  for (size_t i = n; i < size; i++)
-    to[i] = 0;
-  return to + n;
+int wcscoll(const wchar_t *a, const wchar_t *b) {
+  return COMPARED(wcscmp, (a, b), compare(a, b, (size_t)-1));
 }
 size_t wcsnlen(const wchar_t *s, size_t max) {
   for (size_t n = 0;; n++)
     if (n == max || !s[n])
       return n;
-}
-static wchar_t lower(wchar_t c) { return c >= 'A' && c <= 'Z' ? c + 32 : c; }
-static int compare_words(const wchar_t *a, const wchar_t *b, size_t max) {
-  for (size_t i = 0; i < max; i++)
-    if (lower(a[i]) != lower(b[i]) || !a[i])
-      return lower(a[i]) < lower(b[i]) ? -1 : lower(a[i]) > lower(b[i]);
-  return 0;
-}
-int wcscasecmp_l(const wchar_t *a, const wchar_t *b, locale_t l) {
-  return __model_sign(compare_words(a, b, (size_t)-1));
-}
-int wcsncasecmp_l(const wchar_t *a, const wchar_t *b, size_t max, locale_t l) {
-  return __model_sign(compare_words(a, b, max));
-}
-int wcscasecmp(const wchar_t *a, const wchar_t *b) {
-  return __model_sign(compare_words(a, b, (size_t)-1));
-}
-int wcsncasecmp(const wchar_t *a, const wchar_t *b, size_t max) {
-  return __model_sign(compare_words(a, b, max));
 }
 static size_t span(const wchar_t *s, const wchar_t *set, _Bool inside) {
   size_t n = 0;
@@ -177,15 +125,17 @@ wchar_t *wcsstr(const wchar_t *s, const wchar_t *word) {
 }
 wchar_t *wcstok(wchar_t *__restrict s, const wchar_t *__restrict set, wchar_t **__restrict rest) {
   s = s ? s : *rest;
-  if (!s)
+  if (!s) {
+    errno = EINVAL;
     return 0;
+  }
   s += span(s, set, 1);
   if (!*s) {
-    *rest = s;
+    *rest = 0;
     return 0;
   }
   wchar_t *end = s + span(s, set, 0);
-  *rest = *end ? end + 1 : end;
+  *rest = *end ? end + 1 : 0;
   *end = 0;
   return s;
 }
@@ -196,10 +146,6 @@ wchar_t *wmemmove(wchar_t *to, const wchar_t *from, size_t size) {
     for (; size > 0; size--)
       to[size - 1] = from[size - 1];
   return to;
-}
-wchar_t *wmempcpy(wchar_t *__restrict to, const wchar_t *__restrict from, size_t size) {
-  copy(to, from, size);
-  return to + size;
 }
 int wmemcmp(const wchar_t *a, const wchar_t *b, size_t size) {
   for (size_t i = 0; i < size; i++)
@@ -258,7 +204,7 @@ NUMBER(long double, wcstold, __model_floating(text, &after))
 
 /* Multibyte characters. */
 
-size_t __model_decode(wchar_t *to, const char *from, size_t size) {
+static size_t decode(wchar_t *to, const char *from, size_t size) {
   if (size == 0)
     return (size_t)-2;
   if ((unsigned char)*from < 128) {
@@ -277,7 +223,7 @@ size_t __model_decode(wchar_t *to, const char *from, size_t size) {
     *to = (wchar_t)__model_within(128, 0x10ffff);
   return (size_t)length;
 }
-size_t __model_encode(char *to, wchar_t c) {
+static size_t encode(char *to, wchar_t c) {
   if (c >= 0 && c < 128) {
     if (to)
       *to = (char)c;
@@ -293,25 +239,23 @@ size_t __model_encode(char *to, wchar_t c) {
   return length;
 }
 size_t __ctype_get_mb_cur_max(void) { return (size_t)__model_within(1, 6); }
-int mbsinit(const mbstate_t *state) { return !state || __VERIFIER_nondet_bool(); }
+int mbsinit(const mbstate_t *state) { return !state || ((void)*state, __VERIFIER_nondet_bool()); }
 size_t mbrtowc(wchar_t *__restrict to, const char *__restrict from, size_t size,
                mbstate_t *__restrict state) {
-  return from ? __model_decode(to, from, size) : 0;
+  return from ? decode(to, from, size) : 0;
 }
 size_t mbrlen(const char *__restrict from, size_t size, mbstate_t *__restrict state) {
-  return from ? __model_decode(0, from, size) : 0;
+  return from ? decode(0, from, size) : 0;
 }
 static int short_length(size_t length) { return length == (size_t)-2 ? -1 : (int)length; }
 int mbtowc(wchar_t *__restrict to, const char *__restrict from, size_t size) {
-  return from ? short_length(__model_decode(to, from, size)) : 0;
+  return from ? short_length(decode(to, from, size)) : 0;
 }
-int mblen(const char *from, size_t size) {
-  return from ? short_length(__model_decode(0, from, size)) : 0;
-}
+int mblen(const char *from, size_t size) { return from ? short_length(decode(0, from, size)) : 0; }
 size_t wcrtomb(char *__restrict to, wchar_t c, mbstate_t *__restrict state) {
-  return to ? __model_encode(to, c) : 1;
+  return to ? encode(to, c) : 1;
 }
-int wctomb(char *to, wchar_t c) { return to ? (int)__model_encode(to, c) : 0; }
+int wctomb(char *to, wchar_t c) { return to ? (int)encode(to, c) : 0; }
 wint_t btowc(int c) {
   return c >= 0 && c < 128          ? (wint_t)c
          : c == EOF                 ? WEOF
@@ -321,8 +265,8 @@ wint_t btowc(int c) {
 int wctob(wint_t c) { return c < 128 ? (int)c : c == WEOF ? EOF : (int)__model_within(-1, 255); }
 
 /* Multibyte strings. *FROM is advanced, and becomes null after the terminator. */
-static const size_t any_size = (size_t)-1 / 2;
-static size_t decode_text(wchar_t *to, const char **from, size_t bytes, size_t size) {
+static size_t decode_text(wchar_t *to, const char **from, size_t size) {
+  const size_t bytes = (size_t)-1 / 2; /* only the terminator ends the text */
   const char *s = *from;
   for (size_t count = 0;; count++) {
     if (to && count == size) {
@@ -330,7 +274,7 @@ static size_t decode_text(wchar_t *to, const char **from, size_t bytes, size_t s
       return count;
     }
     wchar_t c = 0;
-    const size_t length = __model_decode(&c, s, bytes);
+    const size_t length = decode(&c, s, bytes);
     if (length > bytes) {
       *from = to ? s : *from;
       return length == (size_t)-2 ? count : length;
@@ -342,15 +286,14 @@ static size_t decode_text(wchar_t *to, const char **from, size_t bytes, size_t s
       return count;
     }
     s += length;
-    bytes -= length;
   }
 }
-static size_t encode_text(char *to, const wchar_t **from, size_t wides, size_t size) {
+static size_t encode_text(char *to, const wchar_t **from, size_t size) {
   const wchar_t *s = *from;
-  for (size_t count = 0;; s++, wides--) {
+  for (size_t count = 0;; s++) {
     char bytes[6];
-    const size_t length = wides ? __model_encode(bytes, *s) : 0;
-    if (!wides || length == (size_t)-1 || (to && count + length > size)) {
+    const size_t length = encode(bytes, *s);
+    if (length == (size_t)-1 || (to && count + length > size)) {
       *from = to ? s : *from;
       return length == (size_t)-1 ? length : count;
     }
@@ -364,26 +307,18 @@ static size_t encode_text(char *to, const wchar_t **from, size_t wides, size_t s
   }
 }
 size_t mbstowcs(wchar_t *__restrict to, const char *from, size_t size) {
-  return decode_text(to, &from, any_size, size);
+  return decode_text(to, &from, size);
 }
 size_t mbsrtowcs(wchar_t *__restrict to, const char **__restrict from, size_t size,
                  mbstate_t *__restrict state) {
-  return decode_text(to, from, any_size, size);
-}
-size_t mbsnrtowcs(wchar_t *__restrict to, const char **__restrict from, size_t bytes, size_t size,
-                  mbstate_t *__restrict state) {
-  return decode_text(to, from, bytes, size);
+  return decode_text(to, from, size);
 }
 size_t wcstombs(char *__restrict to, const wchar_t *from, size_t size) {
-  return encode_text(to, &from, (size_t)-1, size);
+  return encode_text(to, &from, size);
 }
 size_t wcsrtombs(char *__restrict to, const wchar_t **__restrict from, size_t size,
                  mbstate_t *__restrict state) {
-  return encode_text(to, from, (size_t)-1, size);
-}
-size_t wcsnrtombs(char *__restrict to, const wchar_t **__restrict from, size_t wides, size_t size,
-                  mbstate_t *__restrict state) {
-  return encode_text(to, from, wides, size);
+  return encode_text(to, from, size);
 }
 
 /* Streams. A wide character is decoded from the bytes of the stream. */
@@ -395,8 +330,8 @@ static wint_t get(FILE *f) {
     if (byte == EOF)
       return WEOF;
     bytes[size++] = (char)byte;
-    const size_t length = __model_decode(&c, bytes, size);
-    if (length == (size_t)-1)
+    const size_t length = decode(&c, bytes, size);
+    if (__model_stream_fails(f, length == (size_t)-1))
       return WEOF;
     if (length != (size_t)-2)
       return (wint_t)c;
@@ -408,15 +343,18 @@ wint_t fgetwc(FILE *f) { return get(f); }
 wint_t getwc(FILE *f) { return get(f); }
 wint_t getwchar(void) { return get(stdin); }
 wint_t ungetwc(wint_t c, FILE *f) {
+  BEYOND(c >= 128 && c != WEOF, pushing_back_a_character_that_is_not_ASCII);
   return c < 128                    ? __model_unread((int)c, f) == EOF ? WEOF : c
          : __VERIFIER_nondet_bool() ? WEOF
                                     : c;
 }
 wchar_t *fgetws(wchar_t *__restrict to, int size, FILE *__restrict f) {
   int count = 0;
+  if (size <= 0)
+    return 0;
   while (count < size - 1) {
     const wint_t c = get(f);
-    if (c == WEOF && (count == 0 || !__model_has_ended(f)))
+    if (c == WEOF && (count == 0 || (!__model_has_ended(f) && errno != EAGAIN)))
       return 0;
     if (c == WEOF)
       break;
@@ -427,39 +365,42 @@ wchar_t *fgetws(wchar_t *__restrict to, int size, FILE *__restrict f) {
   to[count] = 0;
   return to;
 }
-static wint_t put(wint_t c) {
-  return __VERIFIER_nondet_bool() ? (wint_t)__model_fail((int)WEOF) : c;
+/* Returns a nonnegative value or -1. An error may show in the indicator alone. */
+static int written(FILE *f) {
+  if (__model_stream_fails(f, __VERIFIER_nondet_bool()) &&
+      (__model_fail(0), __VERIFIER_nondet_bool()))
+    return -1;
+  return __model_natural();
 }
-wint_t fputwc(wchar_t c, FILE *f) { return put((wint_t)c); }
-wint_t putwc(wchar_t c, FILE *f) { return put((wint_t)c); }
-wint_t putwchar(wchar_t c) { return put((wint_t)c); }
-int fputws(const wchar_t *__restrict s, FILE *__restrict f) {
-  (void)*s;
-  return __VERIFIER_nondet_bool() ? __model_fail(EOF) : __model_natural();
-}
+wint_t fputwc(wchar_t c, FILE *f) { return written(f) < 0 ? WEOF : (wint_t)c; }
+wint_t putwc(wchar_t c, FILE *f) { return written(f) < 0 ? WEOF : (wint_t)c; }
+wint_t putwchar(wchar_t c) { return written(stdout) < 0 ? WEOF : (wint_t)c; }
+int fputws(const wchar_t *__restrict s, FILE *__restrict f) { return (void)length(s), written(f); }
 int fwide(FILE *f, int mode) { return __VERIFIER_nondet_int(); }
 
 /* Formatted I/O. The output is an arbitrary string; an input format is narrowed to bytes. */
-static int printed(const wchar_t *format) {
+static int printed(FILE *f, const wchar_t *format) {
   STORES_NO_COUNT();
   (void)*format;
-  return __VERIFIER_nondet_bool() ? __model_fail(-1) : __model_natural();
+  return written(f);
 }
-int wprintf(const wchar_t *__restrict format, ...) { return printed(format); }
-int fwprintf(FILE *__restrict f, const wchar_t *__restrict format, ...) { return printed(format); }
-int vwprintf(const wchar_t *__restrict format, va_list list) { return printed(format); }
+int wprintf(const wchar_t *__restrict format, ...) { return printed(stdout, format); }
+int fwprintf(FILE *__restrict f, const wchar_t *__restrict format, ...) {
+  return printed(f, format);
+}
+int vwprintf(const wchar_t *__restrict format, va_list list) { return printed(stdout, format); }
 int vfwprintf(FILE *__restrict f, const wchar_t *__restrict format, va_list list) {
-  return printed(format);
+  return printed(f, format);
 }
 static int print_into(wchar_t *to, size_t size, const wchar_t *format) {
   STORES_NO_COUNT();
   (void)*format;
-  if (size == 0)
-    return -1;
+  if (size == 0 || __VERIFIER_nondet_bool()) /* Text that does not fit may lack a terminator. */
+    return __model_may_use(to, size * sizeof *to), MAY_SET_ERRNO(), -1;
   const size_t length = (size_t)__model_within(0, (long)(size < INT_MAX ? size - 1 : INT_MAX));
   __model_bytes(to, length * sizeof *to);
   to[length] = 0;
-  return __VERIFIER_nondet_bool() ? __model_fail(-1) : (int)length;
+  return (int)length;
 }
 REAL(vswprintf)
 int vswprintf(wchar_t *__restrict to, size_t size, const wchar_t *__restrict format, va_list list) {
@@ -505,14 +446,4 @@ int swscanf(const wchar_t *__restrict s, const wchar_t *__restrict format, ...) 
   const int result = scan_text(s, format, list);
   va_end(list);
   return result;
-}
-static size_t print_date(wchar_t *to, size_t size) {
-  const int length = print_into(to, size, L"");
-  return length < 0 ? 0 : (size_t)length;
-}
-REAL(wcsftime)
-size_t wcsftime(wchar_t *__restrict to, size_t size, const wchar_t *__restrict format,
-                const struct tm *__restrict from) {
-  return (void)*format, (void)*from,
-         COMPUTED(wcsftime, (to, size, format, from), print_date(to, size));
 }

@@ -31,6 +31,11 @@ CHECKED_AT_CALL static void exchange(char **argv) {
   }
 }
 CHECKED_AT_CALL static _Bool find_option(int count, char **argv) {
+#ifdef __MODEL_OBSERVES_PERMUTATION
+  /* If POSIXLY_CORRECT is set, the first operand ends the options. */
+  if (optind < count && !is_option(argv[optind]) && __model_rarely())
+    return 0;
+#endif
   if (last > optind || first > optind)
     first = last = optind;
   if (first != last && last != optind)

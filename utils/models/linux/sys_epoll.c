@@ -1,13 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Event descriptors: <sys/epoll.h>, <sys/eventfd.h>, <sys/inotify.h>, <sys/signalfd.h> and
- * <sys/timerfd.h>. */
+/* Event descriptors: <sys/epoll.h> and <sys/eventfd.h>. */
 #include "models.h"
-#include <stdint.h>
 #include <sys/epoll.h>
 #include <sys/eventfd.h>
-#include <sys/inotify.h>
-#include <sys/signalfd.h>
-#include <sys/timerfd.h>
 
 DESCRIPTOR(epoll_create, int size)
 DESCRIPTOR(epoll_create1, int flags)
@@ -40,22 +35,3 @@ int epoll_pwait(int set, struct epoll_event *to, int max, int time, const sigset
 }
 
 DESCRIPTOR(eventfd, unsigned first, int flags)
-int eventfd_read(int file, eventfd_t *to) {
-  *to = (eventfd_t)__VERIFIER_nondet_longlong();
-  return __model_status();
-}
-STATUS(eventfd_write, int file, eventfd_t value)
-DESCRIPTOR(inotify_init, void)
-DESCRIPTOR(inotify_init1, int flags)
-int inotify_add_watch(int file, const char *path, uint32_t mask) {
-  return READS_STRING(path), __model_number();
-}
-STATUS(inotify_rm_watch, int file, int watch)
-DESCRIPTOR(signalfd, int file, const sigset_t *mask, int flags)
-DESCRIPTOR(timerfd_create, clockid_t clock, int flags)
-FILLS(timerfd_gettime, int file, struct itimerspec *to)
-int timerfd_settime(int file, int flags, const struct itimerspec *from, struct itimerspec *old) {
-  if (old)
-    __model_bytes(old, sizeof *old);
-  return __model_status();
-}

@@ -3,14 +3,15 @@
 #include "models.h"
 #include <sys/ioctl.h>
 
-/* 0x5401 is TCGETS. Network requests (0x89xx) write a struct ifreq. */
+/* 0x5401 is TCGETS. The requests from 0x8913 to 0x8933 write a struct ifreq; other network
+ * requests may follow a pointer in it. */
 #define SIZE_OF(r)                                                                         \
   (r == TIOCGWINSZ ? sizeof(struct winsize)                                                \
    : r == 0x5401   ? 36                                                                    \
    : r == FIONREAD || r == TIOCOUTQ || r == TIOCGPGRP || r == TIOCGSID || r == TIOCMGET || \
            r == TIOCGETD                                                                   \
        ? sizeof(int)                                                                       \
-   : r >= 0x8900 && r < 0x8a00 ? 40                                                        \
+   : r > 0x8912 && r <= 0x8933 ? 40                                                        \
    : r >> 31 & 1               ? r >> 16 & 0x3fff                                          \
                                : 0)
 #define IS_UNKNOWN(r) (!SIZE_OF(r) && r < 0x10000 && r != FIONBIO && r != TIOCSWINSZ)

@@ -113,22 +113,6 @@ static const char *print_any_address(char *to, socklen_t size) {
 }
 const char *inet_ntop(int family, const void *__restrict address, char *__restrict to,
                       socklen_t size) {
-  return (void)family, (void)address,
-         COMPUTED(inet_ntop, (family, address, to, size), print_any_address(to, size));
-}
-REAL(inet_network)
-REAL(inet_makeaddr)
-REAL(inet_lnaof)
-REAL(inet_netof)
-in_addr_t inet_network(const char *text) {
-  return READS_STRING(text), COMPUTED(inet_network, (text), __VERIFIER_nondet_uint());
-}
-struct in_addr inet_makeaddr(in_addr_t net, in_addr_t host) {
-  return COMPUTED(inet_makeaddr, (net, host), (struct in_addr){__VERIFIER_nondet_uint()});
-}
-in_addr_t inet_lnaof(struct in_addr of) {
-  return COMPUTED(inet_lnaof, (of), __VERIFIER_nondet_uint());
-}
-in_addr_t inet_netof(struct in_addr of) {
-  return COMPUTED(inet_netof, (of), __VERIFIER_nondet_uint());
+  __model_reads(address, family == AF_INET ? 4 : family == AF_INET6 ? 16 : 0);
+  return COMPUTED(inet_ntop, (family, address, to, size), print_any_address(to, size));
 }

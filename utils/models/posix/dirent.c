@@ -54,7 +54,7 @@ int dirfd(DIR *d) {
     f->file = __model_descriptor();
   return f->file;
 }
-long telldir(DIR *d) { return (void)*(char *)d, __model_natural(); }
+long telldir(DIR *d) { return (void)*(char *)d, __VERIFIER_nondet_long(); }
 void seekdir(DIR *d, long at) { (void)*(char *)d; }
 /* The caller must free the entries and the array. */
 static int scan(const char *path, struct dirent ***to, int (*is_kept)(const struct dirent *),
@@ -93,17 +93,10 @@ int scandir(const char *__restrict path, struct dirent ***__restrict to,
 static int compare_names(const char *x, const char *y) {
   for (; *x && *x == *y; x++, y++)
     ;
-  return (unsigned char)*x - (unsigned char)*y;
+  return __model_sign((unsigned char)*x - (unsigned char)*y);
 }
 int alphasort(const struct dirent **a, const struct dirent **b) {
   return compare_names((*a)->d_name, (*b)->d_name);
-}
-/* The order of different names is nondeterministic; glibc compares digits numerically. */
-static int compare_versions(const char *x, const char *y) {
-  return compare_names(x, y) ? __model_sign(__VERIFIER_nondet_bool() ? -1 : 1) : 0;
-}
-int versionsort(const struct dirent **a, const struct dirent **b) {
-  return compare_versions((*a)->d_name, (*b)->d_name);
 }
 #ifdef __MODEL_LARGE
 struct dirent64 *readdir64(DIR *d) { return (struct dirent64 *)next(d); }
@@ -115,9 +108,6 @@ int scandir64(const char *__restrict path, struct dirent64 ***__restrict to,
 }
 int alphasort64(const struct dirent64 **a, const struct dirent64 **b) {
   return compare_names((*a)->d_name, (*b)->d_name);
-}
-int versionsort64(const struct dirent64 **a, const struct dirent64 **b) {
-  return compare_versions((*a)->d_name, (*b)->d_name);
 }
 #endif
 void rewinddir(DIR *d) { (void)*(char *)d; }

@@ -19,13 +19,17 @@ int creat64(const char *path, mode_t mode) { return open_file(path, O_TRUNC); }
 static int control(int file, int command, va_list list) {
   if (__model_is_none(file))
     return -1;
-  if (command == F_GETLK) {
-    struct flock *to = va_arg(list, struct flock *);
-    __model_bytes(to, sizeof *to);
-  }
+  /* Linux's numbers, which the headers hide in some language modes. */
+  enum { get_lock_64 = 12, get_owner = 16, get_own_lock = 36, get_write_hint = 1035 };
+  if (command == F_GETLK || command == get_lock_64 || command == get_own_lock)
+    __model_bytes(va_arg(list, struct flock *), sizeof(struct flock));
+  else if (command == get_owner || command == get_write_hint)
+    __model_bytes(va_arg(list, void *), 8);
+  else if (command == F_SETLK || command == F_SETLKW)
+    __model_reads(va_arg(list, struct flock *), sizeof(struct flock));
 #ifdef F_GETOWN
   if (command == F_GETOWN) /* The result may be negative, which denotes a process group. */
-    return __VERIFIER_nondet_int();
+    return MAY_SET_ERRNO(), __VERIFIER_nondet_int();
 #endif
   /* Duplication may skip free descriptors, so the next free one is no longer known. */
   __model_has_gaps |= command == F_DUPFD || command == F_DUPFD_CLOEXEC;
@@ -47,16 +51,7 @@ int posix_fadvise64(int file, __off64_t offset, __off64_t size, int advice) {
   return __model_natural();
 }
 int posix_fallocate64(int file, __off64_t offset, __off64_t size) { return __model_natural(); }
-STATUS(fallocate64, int file, int mode, __off64_t offset, __off64_t size)
-STATUS(sync_file_range, int file, __off64_t offset, __off64_t size, unsigned flags)
-ssize_t readahead(int file, __off64_t offset, size_t size) { return __model_status(); }
 int __open_2(const char *path, int flags) { return open_file(path, flags); }
 int __openat_2(int directory, const char *path, int flags) { return open_file(path, flags); }
 int posix_fadvise(int file, off_t offset, off_t size, int advice) { return __model_natural(); }
 int posix_fallocate(int file, off_t offset, off_t size) { return __model_natural(); }
-STATUS(fallocate, int file, int mode, off_t offset, off_t size)
-ssize_t splice(int from, __off64_t *from_at, int to, __off64_t *to_at, size_t size,
-               unsigned flags) {
-  return __model_old(from_at), __model_old(to_at), __model_count(size);
-}
-ssize_t tee(int from, int to, size_t size, unsigned flags) { return __model_count(size); }

@@ -6,6 +6,8 @@
 
 static int find(const char *pattern, int flags, glob_t *to) {
   READS_STRING(pattern);
+  BEYOND(flags & 1 << 9 /* GLOB_ALTDIRFUNC */, the_directory_callbacks_of_glob);
+  MAY_SET_ERRNO();
   if (!(flags & GLOB_APPEND)) {
     to->gl_pathc = 0;
     to->gl_pathv = 0;

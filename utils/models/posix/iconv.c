@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 iconv_t iconv_open(const char *to, const char *from) {
-  READS_STRING(to), READS_STRING(from);
+  READS_STRING(to), READS_STRING(from), MAY_SET_ERRNO();
   void *new = __VERIFIER_nondet_bool() ? 0 : calloc(1, 1);
   return new ? (iconv_t) new : (iconv_t)(long)__model_fail(-1);
 }

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* <libintl.h>, <nl_types.h> and <langinfo.h>. Messages are not translated. */
+/* <libintl.h> and <langinfo.h>. Messages are not translated. */
 #include "models.h"
 #include <langinfo.h>
 #include <libintl.h>
-#include <nl_types.h>
 #undef gettext
 #undef dgettext
 #undef dcgettext
@@ -26,33 +25,18 @@ char *dcngettext(const char *domain, const char *one, const char *many, unsigned
                  int category) {
   return (char *)(n == 1 ? one : many);
 }
+/* The library returns its own copy of the setting, or null if there is none. */
 static char *kept(const char *name) {
-  static char text[256] = "messages";
-  if (!name)
-    return text;
-  if (__VERIFIER_nondet_bool())
-    return __model_nothing();
-  __model_text(text, sizeof text);
-  return text;
+  if (name)
+    READS_STRING(name);
+  MAY_SET_ERRNO();
+  return __VERIFIER_nondet_bool() ? 0 : __model_any_text();
 }
 char *textdomain(const char *domain) { return kept(domain); }
 char *bindtextdomain(const char *domain, const char *directory) { return kept(directory); }
 char *bind_textdomain_codeset(const char *domain, const char *set) { return kept(set); }
-static char *word(void) {
-  static char text[256];
+char *nl_langinfo(nl_item item) {
+  static char text[256]; /* enough for the "C" locale */
   __model_text(text, sizeof text);
   return text;
 }
-char *nl_langinfo(nl_item item) { return word(); }
-char *nl_langinfo_l(nl_item item, locale_t l) { return word(); }
-
-/* catgets() returns the caller's default or an arbitrary message. */
-static char catalogue;
-nl_catd catopen(const char *name, int flags) {
-  return READS_STRING(name),
-         __VERIFIER_nondet_bool() ? (nl_catd)(long)__model_fail(-1) : (nl_catd)&catalogue;
-}
-char *catgets(nl_catd from, int set, int number, const char *otherwise) {
-  return __VERIFIER_nondet_bool() ? word() : (char *)otherwise;
-}
-STATUS(catclose, nl_catd c)

@@ -60,6 +60,7 @@ static int match(const char *text, size_t count, regmatch_t *to) {
 }
 int regexec(const regex_t *__restrict with, const char *__restrict text, size_t count,
             regmatch_t *__restrict to, int flags) {
+  BEYOND(flags > (REG_NOTBOL | REG_NOTEOL), matching_a_range_with_REG_STARTEND);
   return READS_STRING(text), COMPUTED(regexec, (REAL_PATTERN(with), text, count, to, flags),
                                       match(text, BLOCK(with)[1] ? count : 0, to));
 }
@@ -80,5 +81,5 @@ void regfree(regex_t *r) {
 }
 int fnmatch(const char *pattern, const char *text, int flags) {
   return READS_STRING(pattern), READS_STRING(text),
-         COMPUTED(fnmatch, (pattern, text, flags), __VERIFIER_nondet_bool() ? FNM_NOMATCH : 0);
+         COMPUTED(fnmatch, (pattern, text, flags), (int)__model_within(-1, FNM_NOMATCH));
 }

@@ -4,6 +4,7 @@
 #include "waiting.h"
 #include <limits.h>
 #include <semaphore.h>
+#include <time.h>
 
 /* The model of sem_t. The value of a process-shared semaphore is always unknown. */
 struct semaphore {
@@ -58,7 +59,10 @@ static int try(sem_t *s, int why) {
 int sem_trywait(sem_t *s) { return try(s, EAGAIN); }
 /* Acquires the semaphore, times out, or is interrupted. */
 static int take_until(sem_t *s, const struct timespec *until) {
-  (void)*until;
+  if (until->tv_nsec < 0 || until->tv_nsec > 999999999) {
+    errno = EINVAL;
+    return -1;
+  }
   return __VERIFIER_nondet_bool() ? take((struct semaphore *)s, 1) - 1
                                   : try(s, __VERIFIER_nondet_bool() ? EINTR : ETIMEDOUT);
 }
@@ -66,6 +70,8 @@ int sem_timedwait(sem_t *__restrict s, const struct timespec *__restrict until) 
   return take_until(s, until);
 }
 int sem_clockwait(sem_t *__restrict s, clockid_t clock, const struct timespec *__restrict until) {
+  if (clock != CLOCK_REALTIME && clock != CLOCK_MONOTONIC)
+    return __model_fail(-1);
   return take_until(s, until);
 }
 int sem_getvalue(sem_t *__restrict from, int *__restrict to) {
@@ -75,7 +81,7 @@ int sem_getvalue(sem_t *__restrict from, int *__restrict to) {
 }
 /* A named semaphore is process-shared. */
 sem_t *sem_open(const char *name, int flags, ...) {
-  READS_STRING(name);
+  READS_STRING(name), MAY_SET_ERRNO();
   struct semaphore *s = __VERIFIER_nondet_bool() ? __model_nothing() : __model_block(sizeof(sem_t));
   if (!s)
     return SEM_FAILED;

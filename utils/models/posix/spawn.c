@@ -8,6 +8,7 @@
 static int status(void) { return __model_natural(); }
 static int begun(pid_t *to) {
   const int why = status();
+  MAY_SET_ERRNO();
   if (!why && to)
     *to = (pid_t)__model_within(1, 1 << 22);
   return why;
@@ -46,29 +47,7 @@ int posix_spawn_file_actions_addclose(posix_spawn_file_actions_t *to, int file) 
 int posix_spawn_file_actions_adddup2(posix_spawn_file_actions_t *to, int file, int as) {
   return add_action(to);
 }
-int posix_spawnattr_init(posix_spawnattr_t *to) { return __model_bytes(to, sizeof *to), status(); }
-int posix_spawnattr_destroy(posix_spawnattr_t *to) { return (void)*(char *)to, status(); }
-int posix_spawnattr_setschedpolicy(posix_spawnattr_t *to, int policy) {
-  return (void)*(char *)to, status();
-}
-int posix_spawnattr_setschedparam(posix_spawnattr_t *__restrict to,
-                                  const struct sched_param *__restrict from) {
-  return (void)*(char *)to, (void)*(const char *)from, status();
-}
 int posix_spawn_file_actions_addchdir_np(posix_spawn_file_actions_t *__restrict to,
                                          const char *__restrict path) {
   return READS_STRING(path), add_action(to);
-}
-int posix_spawnattr_setflags(posix_spawnattr_t *to, short flags) {
-  return (void)*(char *)to, status();
-}
-int posix_spawnattr_setpgroup(posix_spawnattr_t *to, pid_t group) {
-  return (void)*(char *)to, status();
-}
-int posix_spawnattr_setsigmask(posix_spawnattr_t *__restrict to, const sigset_t *__restrict set) {
-  return (void)*(char *)to, (void)*(const char *)set, status();
-}
-int posix_spawnattr_setsigdefault(posix_spawnattr_t *__restrict to,
-                                  const sigset_t *__restrict set) {
-  return (void)*(char *)to, (void)*(const char *)set, status();
 }

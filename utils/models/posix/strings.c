@@ -21,12 +21,6 @@ int strcasecmp(const char *a, const char *b) {
 int strncasecmp(const char *a, const char *b, size_t max) {
   return COMPARED(strncasecmp, (a, b, max), compare(a, b, max));
 }
-int strcasecmp_l(const char *a, const char *b, locale_t l) {
-  return __model_sign(compare(a, b, (size_t)-1));
-}
-int strncasecmp_l(const char *a, const char *b, size_t max, locale_t l) {
-  return __model_sign(compare(a, b, max));
-}
 static int differ(const void *a, const void *b, size_t size) {
   for (size_t i = 0; i < size; i++)
     if (((const char *)a)[i] != ((const char *)b)[i])

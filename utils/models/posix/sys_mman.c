@@ -20,8 +20,8 @@ static void *mapped(size_t size, int flags) {
                   : 0;
   if (!new)
     return (void *)(long)__model_fail(-1);
-  if (!(flags & MAP_ANONYMOUS))
-    __model_bytes(new, size);
+  if (!(flags & MAP_ANONYMOUS)) /* The file may go on to the end of the last page. */
+    __model_bytes(new, WHOLE_PAGES(size));
   mappings[mapping_count++ % 8] = (struct mapping){new, WHOLE_PAGES(size)};
   return new;
 }
@@ -65,20 +65,4 @@ STATUS(msync, void *block, size_t size, int flags)
 int madvise(void *block, size_t size, int advice) {
   BEYOND(advice >= MADV_DONTNEED, discarding_pages);
   return __model_status();
-}
-int posix_madvise(void *block, size_t size, int advice) { return __model_natural(); }
-STATUS(mlock, const void *block, size_t size)
-STATUS(munlock, const void *block, size_t size)
-STATUS(mlockall, int flags)
-STATUS(munlockall, void)
-int mincore(void *block, size_t size, unsigned char *to) {
-  __model_bytes(to, (size + 4095) / 4096);
-  return __model_status();
-}
-int shm_open(const char *name, int flags, mode_t mode) {
-  return READS_STRING(name), __model_descriptor();
-}
-int shm_unlink(const char *name) { return READS_STRING(name), __model_status(); }
-int memfd_create(const char *name, unsigned flags) {
-  return READS_STRING(name), __model_descriptor();
 }

@@ -9,19 +9,9 @@ READS_FROM(setrlimit, __rlimit_resource_t what, const struct rlimit *from)
 #ifdef __MODEL_LARGE
 FILLS(getrlimit64, __rlimit_resource_t what, struct rlimit64 *to)
 READS_FROM(setrlimit64, __rlimit_resource_t what, const struct rlimit64 *from)
-int prlimit64(pid_t process, enum __rlimit_resource what, const struct rlimit64 *from,
-              struct rlimit64 *old) {
-  return __model_old(old), __model_status();
-}
 #endif
 FILLS(getrusage, __rusage_who_t who, struct rusage *to)
 int getpriority(__priority_which_t which, id_t who) {
   return __VERIFIER_nondet_bool() ? __model_fail(-1) : (int)__model_within(-20, 19);
 }
 STATUS(setpriority, __priority_which_t which, id_t who, int value)
-int prlimit(pid_t process, enum __rlimit_resource what, const struct rlimit *from,
-            struct rlimit *old) {
-  if (old)
-    __model_bytes(old, sizeof *old);
-  return __model_status();
-}

@@ -98,6 +98,7 @@ static ssize_t receive(struct msghdr *m) {
   /* The message may carry arbitrary ancillary data. */
   if (m->msg_control && m->msg_controllen >= sizeof(struct cmsghdr) && __VERIFIER_nondet_bool()) {
     struct cmsghdr *with = m->msg_control;
+    __model_has_gaps = 1; /* It may pass descriptors. */
     m->msg_controllen = (size_t)__model_within(sizeof *with, (long)m->msg_controllen);
     __model_bytes(with, m->msg_controllen);
     with->cmsg_len = (size_t)__model_within(sizeof *with, (long)m->msg_controllen);
@@ -129,48 +130,18 @@ struct cmsghdr *__cmsg_nxthdr(struct msghdr *m, struct cmsghdr *c) {
   struct cmsghdr *next = (struct cmsghdr *)((char *)c + size);
   return next->cmsg_len > left - size && __VERIFIER_nondet_bool() ? 0 : next;
 }
-#ifdef __USE_GNU
-int recvmmsg(int s, struct mmsghdr *to, unsigned count, int flags, struct timespec *time) {
-  if (time)
-    __model_bytes(time, sizeof *time);
-  if (!count || __VERIFIER_nondet_bool())
-    return __model_fail(-1);
-  unsigned i = 0;
-  do {
-    const ssize_t got = receive(&to[i].msg_hdr);
-    if (got < 0)
-      break;
-    to[i++].msg_len = (unsigned)got;
-  } while (i < count && __VERIFIER_nondet_bool());
-  return i ? (int)i : -1;
-}
-int sendmmsg(int s, struct mmsghdr *from, unsigned count, int flags) {
-  if (!count || __VERIFIER_nondet_bool())
-    return __model_fail(-1);
-  unsigned i = 0;
-  do {
-    const ssize_t sent = deliver(&from[i].msg_hdr);
-    if (sent < 0)
-      break;
-    from[i++].msg_len = (unsigned)sent;
-  } while (i < count && __VERIFIER_nondet_bool());
-  return i ? (int)i : -1;
-}
-#endif
-int sockatmark(int s) {
-  return __VERIFIER_nondet_bool() ? __model_fail(-1) : __VERIFIER_nondet_bool();
-}
 int getsockopt(int s, int level, int name, void *__restrict to, socklen_t *__restrict size) {
-  if (__VERIFIER_nondet_bool())
-    return __model_fail(-1);
+  if (__VERIFIER_nondet_bool()) /* Some options then store the size that they need. */
+    return (void)*size, __model_may_use(size, sizeof *size), __model_fail(-1);
   const socklen_t length = (socklen_t)__model_within(0, *size);
   __model_bytes(to, length);
   *size = length;
   return 0;
 }
 int socketpair(int domain, int type, int protocol, int ends[2]) {
-  if (__VERIFIER_nondet_bool())
-    return __model_fail(-1);
+  if (__VERIFIER_nondet_bool()) /* Linux stores the descriptors before it creates the sockets. */
+    return __model_may_use(ends, 2 * sizeof *ends), __model_fail(-1);
+  __model_has_gaps = 1;
   ends[0] = __model_natural();
   ends[1] = __model_natural();
   return 0;

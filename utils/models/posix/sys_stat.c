@@ -51,19 +51,12 @@ int fstatat64(int directory, const char *__restrict path, struct stat64 *__restr
 int fstatat(int directory, const char *__restrict path, struct stat *__restrict to, int flags) {
   return (void)directory, READS_STRING(path), (void)flags, any_status(to);
 }
-#ifdef __USE_GNU
-FILLS(statx, int directory, const char *__restrict path, int flags, unsigned mask,
-      struct statx *__restrict to)
-#endif
 ON_PATH(chmod, mode_t mode)
-ON_PATH(lchmod, mode_t mode)
 ON_PATH(mkdir, mode_t mode)
 ON_PATH(mkfifo, mode_t mode)
 ON_PATH(mknod, mode_t mode, dev_t device)
 AT_PATH(fchmodat, mode_t mode, int flags)
 AT_PATH(mkdirat, mode_t mode)
-AT_PATH(mkfifoat, mode_t mode)
-AT_PATH(mknodat, mode_t mode, dev_t device)
 AT_PATH(utimensat, const struct timespec times[2], int flags)
 STATUS(futimens, int file, const struct timespec times[2])
 STATUS(fchmod, int file, mode_t mode)

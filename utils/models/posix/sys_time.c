@@ -10,10 +10,6 @@ int gettimeofday(struct timeval *__restrict to, void *__restrict zone) {
   to->tv_usec = __model_within(0, 999999);
   return 0;
 }
-STATUS(settimeofday, const struct timeval *time, const struct timezone *zone)
-int adjtime(const struct timeval *by, struct timeval *old) {
-  return __model_old(old), __model_status();
-}
 ON_PATH(utimes, const struct timeval times[2])
 ON_PATH(lutimes, const struct timeval times[2])
 STATUS(futimes, int file, const struct timeval times[2])

@@ -9,7 +9,7 @@ static size_t size_of(const struct iovec *pieces, int count) {
     size += pieces[i].iov_len;
   return size;
 }
-static ssize_t read_pieces(const struct iovec *pieces, int count) {
+ssize_t readv(int file, const struct iovec *pieces, int count) {
   const ssize_t got = __model_count(size_of(pieces, count));
   size_t left = got < 0 ? 0 : (size_t)got;
   if (left)
@@ -21,26 +21,8 @@ static ssize_t read_pieces(const struct iovec *pieces, int count) {
   }
   return got;
 }
-static ssize_t write_pieces(const struct iovec *pieces, int count) {
+ssize_t writev(int file, const struct iovec *pieces, int count) {
   for (int i = 0; i < count; i++)
     __model_reads(pieces[i].iov_base, pieces[i].iov_len);
   return __model_count(size_of(pieces, count));
-}
-ssize_t readv(int file, const struct iovec *pieces, int count) {
-  return read_pieces(pieces, count);
-}
-ssize_t writev(int file, const struct iovec *pieces, int count) {
-  return write_pieces(pieces, count);
-}
-ssize_t preadv64(int file, const struct iovec *pieces, int count, __off64_t offset) {
-  return read_pieces(pieces, count);
-}
-ssize_t pwritev64(int file, const struct iovec *pieces, int count, __off64_t offset) {
-  return write_pieces(pieces, count);
-}
-ssize_t preadv(int file, const struct iovec *pieces, int count, off_t offset) {
-  return read_pieces(pieces, count);
-}
-ssize_t pwritev(int file, const struct iovec *pieces, int count, off_t offset) {
-  return write_pieces(pieces, count);
 }

@@ -6,12 +6,13 @@
 void openlog(const char *name, int options, int facility) {
   if (name)
     READS_STRING(name);
+  MAY_SET_ERRNO();
 }
 void closelog(void) {}
 int setlogmask(int mask) { return __model_natural(); }
 static void check_format(const char *format) {
   STORES_NO_COUNT();
-  READS_STRING(format);
+  READS_STRING(format), MAY_SET_ERRNO();
 }
 void syslog(int priority, const char *format, ...) { check_format(format); }
 void vsyslog(int priority, const char *format, va_list list) { check_format(format); }

@@ -7,23 +7,18 @@ FILLS(tcgetattr, int file, struct termios *to)
 READS_FROM(tcsetattr, int file, int when, const struct termios *from)
 STATUS(tcflush, int file, int which)
 STATUS(tcdrain, int file)
-STATUS(tcflow, int file, int how)
-STATUS(tcsendbreak, int file, int time)
-pid_t tcgetsid(int file) { return __model_number(); }
-speed_t cfgetospeed(const struct termios *t) { return t->c_ospeed; }
-speed_t cfgetispeed(const struct termios *t) { return t->c_ispeed; }
-int cfsetospeed(struct termios *t, speed_t speed) {
-  t->c_ospeed = speed;
+/* Versions of glibc keep a speed in different members, among them the flags. */
+speed_t cfgetospeed(const struct termios *t) { return (void)t->c_cflag, __VERIFIER_nondet_uint(); }
+speed_t cfgetispeed(const struct termios *t) { return (void)t->c_cflag, __VERIFIER_nondet_uint(); }
+static int set_speed(struct termios *t) {
+  t->c_cflag ^= __VERIFIER_nondet_uint() & (CBAUD | CIBAUD);
+  t->c_iflag ^= __VERIFIER_nondet_uint() & 1u << 31; /* marks an input speed of 0 */
+  t->c_ispeed = __VERIFIER_nondet_uint(), t->c_ospeed = __VERIFIER_nondet_uint();
   return __model_status();
 }
-int cfsetispeed(struct termios *t, speed_t speed) {
-  t->c_ispeed = speed;
-  return __model_status();
-}
-int cfsetspeed(struct termios *t, speed_t speed) {
-  t->c_ispeed = t->c_ospeed = speed;
-  return __model_status();
-}
+int cfsetospeed(struct termios *t, speed_t speed) { return set_speed(t); }
+int cfsetispeed(struct termios *t, speed_t speed) { return set_speed(t); }
+int cfsetspeed(struct termios *t, speed_t speed) { return set_speed(t); }
 void cfmakeraw(struct termios *t) {
   t->c_iflag &= ~(tcflag_t)(IGNBRK | BRKINT | PARMRK | ISTRIP | INLCR | IGNCR | ICRNL | IXON);
   t->c_oflag &= ~(tcflag_t)OPOST;

@@ -100,13 +100,10 @@ ssize_t pwrite(int file, const void *from, size_t size, off_t offset) {
 ssize_t pwrite64(int file, const void *from, size_t size, __off64_t offset) {
   return __model_reads(from, size), __model_count(size);
 }
-ssize_t copy_file_range(int from, __off64_t *from_at, int to, __off64_t *to_at, size_t size,
-                        unsigned flags) {
-  return __model_old(from_at), __model_old(to_at), __model_count(size);
-}
 unsigned sleep(unsigned seconds) {
   __model_took();
   unsigned left = __VERIFIER_nondet_uint();
+  MAY_SET_ERRNO();
   return left < seconds ? left : seconds;
 }
 int usleep(useconds_t time) { return __model_took(), __model_status(); }
@@ -142,7 +139,6 @@ ON_PATH(rmdir)
 ON_PATH(chdir)
 ON_PATH(chroot)
 ON_PATH(access, int mode)
-ON_PATH(eaccess, int mode)
 ON_PATH(euidaccess, int mode)
 ON_PATH(chown, uid_t user, gid_t group)
 ON_PATH(lchown, uid_t user, gid_t group)
@@ -169,9 +165,6 @@ STATUS(ftruncate, int file, off_t size)
 STATUS(ftruncate64, int file, __off64_t size)
 STATUS(fsync, int file)
 STATUS(fdatasync, int file)
-STATUS(syncfs, int file)
-STATUS(lockf, int file, int command, off_t size)
-STATUS(lockf64, int file, int command, __off64_t size)
 void closefrom(int first) { __model_has_gaps = 1; }
 int close_range(unsigned first, unsigned last, int flags) {
   return __model_has_gaps = 1, __model_status();
@@ -249,7 +242,6 @@ static pid_t fork_process(void) {
 }
 pid_t fork(void) { return fork_process(); }
 pid_t vfork(void) { return fork_process(); } /* the child may only exec or exit */
-int __model_child(void) { return fork_process(); }
 unsigned alarm(unsigned seconds) { return (void)seconds, __VERIFIER_nondet_uint(); }
 int gethostname(char *to, size_t size) {
   if (size == 0 ||
@@ -260,11 +252,15 @@ int gethostname(char *to, size_t size) {
   to[length] = 0;
   return 0;
 }
-static char *directory(char *to, size_t size) {
-  if ((to && size < 2) || __VERIFIER_nondet_bool()) {
-    __model_fail(0);
-    return 0;
-  }
+char *getcwd(char *to, size_t size) {
+  const _Bool fails = (to && size < 2) || __VERIFIER_nondet_bool();
+  /* glibc assembles a path that is too long for the kernel at the end of the buffer. */
+  if (to && (fails || size > PATH_MAX))
+    __model_may_use(to, size);
+  if (fails)
+    return __model_nothing();
+  if (!size || size > PATH_MAX)
+    MAY_SET_ERRNO();
   const size_t length = (size_t)__model_within(
       1, size < 2 || size > MAX_PATH_LENGTH ? MAX_PATH_LENGTH : (long)size - 1);
   if (!to &&
@@ -275,8 +271,10 @@ static char *directory(char *to, size_t size) {
   to[length] = 0;
   return to;
 }
-char *getcwd(char *to, size_t size) { return directory(to, size); }
-char *get_current_dir_name(void) { return directory(0, 0); }
+/* The result may be the value of PWD, which need not be absolute. */
+char *get_current_dir_name(void) {
+  return MAY_SET_ERRNO(), __VERIFIER_nondet_bool() ? __model_nothing() : NEW_PATH();
+}
 
 /* Process attributes. */
 pid_t gettid(void) { return (pid_t)__model_within(1, max_processes); }
@@ -300,13 +298,6 @@ CHANGES_IDS(setreuid, uid_t real, uid_t now)
 CHANGES_IDS(setregid, gid_t real, gid_t now)
 CHANGES_IDS(setresuid, uid_t real, uid_t now, uid_t saved)
 CHANGES_IDS(setresgid, gid_t real, gid_t now, gid_t saved)
-static int ids(unsigned *real, unsigned *now, unsigned *saved) {
-  *real = __VERIFIER_nondet_uint(), *now = __VERIFIER_nondet_uint(),
-  *saved = __VERIFIER_nondet_uint();
-  return __model_status();
-}
-int getresuid(uid_t *real, uid_t *now, uid_t *saved) { return ids(real, now, saved); }
-int getresgid(gid_t *real, gid_t *now, gid_t *saved) { return ids(real, now, saved); }
 int getgroups(int size, gid_t to[]) {
   const int count = (int)__model_within(0, 65536);
   if (size < 0 || (size && count > size) || __VERIFIER_nondet_bool())
@@ -325,8 +316,6 @@ int pause(void) {
   errno = EINTR;
   return -1;
 }
-useconds_t ualarm(useconds_t time, useconds_t again) { return __VERIFIER_nondet_uint(); }
-STATUS(brk, void *to)
 
 /* A successful exec ends this program. */
 static int replaced(void) {
@@ -372,7 +361,8 @@ int execle(const char *path, const char *word, ...) {
 int getpagesize(void) { return 4096; }
 int getdtablesize(void) { return __model_natural(); }
 static long limit(void) {
-  return __VERIFIER_nondet_bool() ? __model_fail(-1) : __model_within(-1, LONG_MAX);
+  return MAY_SET_ERRNO(),
+         __VERIFIER_nondet_bool() ? __model_fail(-1) : __model_within(-1, LONG_MAX);
 }
 long sysconf(int name) {
   switch (name) {
@@ -391,43 +381,25 @@ long sysconf(int name) {
 }
 long pathconf(const char *path, int name) { return READS_STRING(path), limit(); }
 long fpathconf(int file, int name) { return limit(); }
-size_t confstr(int name, char *to, size_t size) {
-  const size_t length = (size_t)__model_within(0, 4096);
-  if (length && size) {
-    __model_bytes(to, length < size ? length : size);
-    to[(length < size ? length : size) - 1] = 0;
-  }
-  return length;
-}
-long gethostid(void) { return __VERIFIER_nondet_int(); }
-ON_PATH(sethostname, size_t size)
-ON_PATH(setdomainname, size_t size)
+long gethostid(void) { return MAY_SET_ERRNO(), __VERIFIER_nondet_int(); }
+/* These return an error number. The search may leave other names in the buffer. */
 static int name_into(char *to, size_t size) {
-  if (size == 0 || __VERIFIER_nondet_bool())
-    return __model_fail(-1);
-  __model_text(to, size < 256 ? size : 256);
-  return 0;
+  __model_may_use(to, size), MAY_SET_ERRNO();
+  const int why = __model_natural();
+  if (!why && size)
+    __model_text(to, size);
+  return why || size ? why : ERANGE;
 }
-int getdomainname(char *to, size_t size) { return name_into(to, size); }
-int getlogin_r(char *to, size_t size) { return name_into(to, size) ? errno : 0; }
-int ttyname_r(int file, char *to, size_t size) { return name_into(to, size) ? errno : 0; }
+int getlogin_r(char *to, size_t size) { return name_into(to, size); }
+int ttyname_r(int file, char *to, size_t size) { return name_into(to, size); }
 static char *any_name(void) {
-  static char name[256];
-  return name_into(name, sizeof name) ? 0 : name;
+  return MAY_SET_ERRNO(), __VERIFIER_nondet_bool() ? 0 : __model_any_text();
 }
 char *getlogin(void) { return any_name(); }
 char *ttyname(int file) { return any_name(); }
-char *getpass(const char *question) { return READS_STRING(question), any_name(); }
 int getentropy(void *to, size_t size) {
   if (size > 256 || __VERIFIER_nondet_bool())
     return __model_fail(-1);
   __model_bytes(to, size);
   return 0;
-}
-void swab(const void *__restrict from, void *__restrict to, ssize_t size) {
-  for (ssize_t i = 1; i < size; i += 2) {
-    const char first = ((const char *)from)[i - 1];
-    ((char *)to)[i - 1] = ((const char *)from)[i];
-    ((char *)to)[i] = first;
-  }
 }
