@@ -65,7 +65,7 @@ arg = "-Xclang -plugin-arg-transver -Xclang"
 config.clang = config.static_clang or clang
 if config.static_clang:
     config.environment["TRANSVER_CLANG"] = config.static_clang
-# Compiled harnesses, shared by hundreds of tests.
+# Compiled harnesses and parsed models, shared by hundreds of tests.
 oracles = os.path.join(config.build_dir, "test", "oracles")
 os.makedirs(oracles, exist_ok=True)
 config.oracles = oracles

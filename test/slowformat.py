@@ -1,7 +1,7 @@
 """lit's ShTest format, which can leave out tests that another run has.
 
 If TRANSVER_QUICK is set, it skips those with a line `SLOW: why`. If TRANSVER_SHARD is K/N, it runs only the Kth of N shards of
-the tests that run an engine. Each test starts with an empty cache directory of its own.
+the tests that run an engine. Each test starts with a cache directory of its own, which has only the parsed library models.
 """
 
 import os
@@ -28,5 +28,7 @@ class ShTest(lit.formats.ShTest):
         if re.search(r"%check|%chain|%transver check|REQUIRES:.*(cbmc|sandbox)", text) and in_other_shard(test):
             return lit.Test.Result(lit.Test.EXCLUDED, "in another shard\n")
         with tempfile.TemporaryDirectory() as cache:
+            os.mkdir(os.path.join(cache, "transver"))
+            os.symlink(test.config.oracles, os.path.join(cache, "transver", "models"))
             test.config.environment["XDG_CACHE_HOME"] = cache
             return super().execute(test, litConfig)

@@ -206,10 +206,7 @@ std::unique_ptr<UnitText> getCachedModel(
         Parse) {
   llvm::SmallString<128> Directory;
   Dl_info Self;
-  if (const char *Shared = std::getenv("TRANSVER_UNIT_CACHE");
-      Shared && *Shared)
-    Directory = Shared;
-  else if (llvm::sys::path::cache_directory(Directory))
+  if (llvm::sys::path::cache_directory(Directory))
     Directory += "/transver/models";
   if (std::vector<std::string> Read;
       Directory.empty() || !dladdr(reinterpret_cast<void *>(&stampOf), &Self))

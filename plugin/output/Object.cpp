@@ -16,6 +16,7 @@
 #include "clang/Lex/PreprocessorOptions.h"
 #include "clang/Parse/ParseAST.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
 #include "llvm/Support/StringSaver.h"
 
 using namespace clang;
@@ -455,6 +456,8 @@ describeInvocation(CompilerInstance &Outer,
                    const std::shared_ptr<CompilerInvocation> &Invocation) {
   Invocation->getFrontendOpts().PluginArgs.clear();
   Invocation->getCodeGenOpts().MainFileName.clear();
+  Invocation->getCodeGenOpts().DebugCompilationDir.clear();
+  Invocation->getCodeGenOpts().CoverageCompilationDir.clear();
   Invocation->getCodeGenOpts().CoverageDataFile.clear();
   Invocation->getCodeGenOpts().CoverageNotesFile.clear();
   Invocation->getDiagnosticOpts().IgnoreWarnings = true;
@@ -465,20 +468,37 @@ describeInvocation(CompilerInstance &Outer,
       Flags, [&](const Twine &Flag) { return Saver.save(Flag).data(); });
   if (wasFreestanding(Outer))
     Flags.push_back("-ffreestanding");
-  SmallString<256> Text; // The flags may have relative paths.
-  (void)llvm::sys::fs::current_path(Text);
+  SmallString<256> Text;
   for (const char *Flag : Flags)
     (Text += '\0') += Flag;
   return Text.str().str();
 }
 
+static std::string currentDirectory() {
+  SmallString<256> Path;
+  (void)llvm::sys::fs::current_path(Path);
+  return Path.str().str();
+}
+
 std::string describeModelFlags(CompilerInstance &Outer,
                                llvm::ArrayRef<std::string> Macros) {
-  return describeInvocation(Outer, modelInvocation(Outer, Macros));
+  const std::shared_ptr<CompilerInvocation> Invocation =
+      modelInvocation(Outer, Macros);
+  const HeaderSearchOptions &Headers = Invocation->getHeaderSearchOpts();
+  std::vector<std::string> Paths = Headers.VFSOverlayFiles;
+  Paths.push_back(Headers.Sysroot);
+  for (const HeaderSearchOptions::Entry &Each : Headers.UserEntries)
+    Paths.push_back(Each.Path);
+  const bool IsRelative = llvm::any_of(Paths, [](StringRef Path) {
+    return !Path.empty() && llvm::sys::path::is_relative(Path);
+  });
+  return (IsRelative ? currentDirectory() : "") +
+         describeInvocation(Outer, Invocation);
 }
 
 std::string describeProgramFlags(CompilerInstance &Outer) {
-  return describeInvocation(Outer, nestedInvocation(Outer));
+  return currentDirectory() +
+         describeInvocation(Outer, nestedInvocation(Outer));
 }
 
 bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,

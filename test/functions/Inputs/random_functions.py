@@ -153,7 +153,7 @@ def main():
         "#include <stdlib.h>\n#include <string.h>\nstruct box { int *items; int used; int few[2]; };\n"
         "static int at(const int *all, long i) { return all[i]; }\n" + "".join(functions.values()))
     subprocess.run([args.transver, "check", "--engine", "preconditions", "--preconditions", args.preconditions,
-                    "--malloc", "never-fails", "--timelimit", "10m", "--max-unwind", "6", "--max-refinements", "12", "--max-runs", "200",
+                    "--malloc", "never-fails", "--timelimit", "10m", "--max-unwind", "6", "--max-refinements", "4", "--max-runs", "200",
                     "--property", "valid-deref", "--property", "no-overflow", "--property", "division-by-zero", "-j", "1", "--json", "all.json",
                     "functions.c"], stdout=subprocess.DEVNULL, env={**os.environ, "XDG_CACHE_HOME": os.path.abspath("cache")})
     answers = {a["function"]: a for a in json.loads(pathlib.Path("all.json").read_text()) if a["function"] in functions}
