@@ -13,6 +13,7 @@
 #include "support/Compat.h"
 #include "support/Inputs.h"
 #include "support/Library.h"
+#include "support/Types.h"
 #include "weave/OpenUnit.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/PatternMistakes.h"
@@ -54,6 +55,19 @@ static bool hasState(const Automaton &A) {
       return Each.K != Action::Kind::Assert;
     });
   });
+}
+
+/// Returns true if the function \p Name is meant to abort, as `die(message)` is.
+static bool isMeantToAbort(StringRef Name, const ASTContext &Context) {
+  const FunctionDecl *F = Name.empty() ? nullptr : functionNamed(Name, Context);
+  const auto Aborts = [](const Stmt *S) {
+    const auto *Call = dyn_cast<CallExpr>(S);
+    return Call && Call->getDirectCallee() &&
+           has(*Call->getDirectCallee(), Trait::RaisesAbort);
+  };
+  return F && F->hasBody() &&
+         (F->isNoReturn() ? anyIn(F->getBody(), Aborts)
+                          : llvm::any_of(F->getBody()->children(), Aborts));
 }
 
 bool namesExist(const LoadedAutomata &Automata, const ASTContext &Context) {
@@ -102,6 +116,7 @@ void makeEffectsExplicit(const Job &J, const ModelLibrary &W, UnitText &Program,
   if (Given.AllMayFail) {
     injectAllocationFailures(Unit,
                              [&](StringRef Name) { return W.mayHave(Name); });
+    injectThreadFailures(Unit);
     excuseGivingUp(Unit);
   } else if (Given.MayFail) {
     injectReallocFailures(Unit);
@@ -111,9 +126,13 @@ void makeEffectsExplicit(const Job &J, const ModelLibrary &W, UnitText &Program,
     return mentionsText(Automata, "{" + Name + "(") ||
            llvm::is_contained(Opts.ShapeChecks, "call:" + Name);
   };
-  if (const bool IsAssertion = Observes("__assert_fail") && !Observes("abort");
+  if (const bool IsAssertion = Observes("__assert_fail") &&
+                               !Observes("abort") &&
+                               !isMeantToAbort(Given.Main.Function, Context);
       IsAssertion || Given.AllMayFail)
-    redirectAborts(Unit, IsAssertion, Given.AllMayFail);
+    redirectAborts(Unit, IsAssertion, Given.AllMayFail,
+                   /*IncludesTraps=*/Given.hasHarness() &&
+                       !mentionsText(Automata, "{__builtin_trap("));
   if (!Given.HasLibrary && Opts.LoopAbstraction == LoopAbstractionKind::None &&
       !llvm::is_contained(Given.Macros, NativeModelsMacro) &&
       !mentionsText(Automata, "scanf"))
@@ -163,6 +182,10 @@ std::string generateHarness(const Job &J, Options &Opts, Replacements &Edits,
   Main.LogsPreconditions = !needsLowering(Opts.Prof, 0) &&
                            Opts.LoopAbstraction == LoopAbstractionKind::None;
   Opts.CannotLeak = !InputUsage(*F).MayAllocate;
+  Main.ChecksLeaks =
+      llvm::any_of(J.Automata->all(), [](const WovenAutomaton &A) {
+        return onlyChecksLeaks(*A.A);
+      });
   Main.ChecksExit =
       !J.Models.ChecksReturn &&
       llvm::any_of(J.Automata->all(), [&](const WovenAutomaton &A) {

@@ -14,6 +14,7 @@
 #include "clang/AST/ASTContext.h"
 #include "clang/Basic/TargetInfo.h"
 #include "llvm/ADT/StringSet.h"
+#include "llvm/Support/AtomicOrdering.h"
 
 using namespace clang;
 
@@ -22,6 +23,12 @@ namespace {
 
 StringRef identifierOf(const NamedDecl &D) {
   return D.getIdentifier() ? D.getName() : StringRef();
+}
+
+bool startsWithAny(StringRef Name, ArrayRef<StringRef> Prefixes) {
+  return llvm::any_of(Prefixes, [&](StringRef Prefix) {
+    return compat::startsWith(Name, Prefix);
+  });
 }
 
 void appendUnique(std::vector<std::string> &List, StringRef Value) {
@@ -95,6 +102,29 @@ bool bypassesDeclaration(const Stmt *Body) {
   return false;
 }
 
+/// Returns true if the linker may replace \p D, which belongs to the user's program.
+bool isWeakDefinition(const NamedDecl &D) {
+  const auto *F = dyn_cast<FunctionDecl>(&D);
+  const auto *V = dyn_cast<VarDecl>(&D);
+  return D.hasAttr<WeakAttr>() &&
+         (F ? F->isThisDeclarationADefinition()
+            : V && V->isThisDeclarationADefinition()) &&
+         modelMarkerAt(D.getASTContext(), D.getLocation()).empty() &&
+         !has(identifierOf(D), Trait::Aborts) &&
+         !compat::startsWith(identifierOf(D), "__transver_");
+}
+
+/// Returns true if \p E may order memory accesses less than sequential consistency does.
+bool isWeaklyOrdered(const AtomicExpr &E, const ASTContext &Context) {
+  const auto IsWeak = [&](const Expr *Given) {
+    llvm::APSInt Order;
+    return !compat::evaluateInt(*Given, Context, Order) ||
+           Order != int(llvm::AtomicOrderingCABI::seq_cst);
+  };
+  return E.getOp() != AtomicExpr::AO__c11_atomic_init &&
+         (IsWeak(E.getOrder()) || (E.isCmpXChg() && IsWeak(E.getOrderFail())));
+}
+
 /// Records the features of the declarations that it traverses.
 class FeatureCollector : public Visitor {
 public:
@@ -109,7 +139,10 @@ public:
   bool VisitNamedDecl(NamedDecl *D) override {
     Facts.HasAssembly |= hasSignificantAsmLabel(*D);
     Facts.HasCleanups |= D->hasAttr<CleanupAttr>();
+    if (isWeakDefinition(*D))
+      appendUnique(Facts.ModelAssumptions, "weak-definitions");
     Facts.HasConstructors |= runsOutsideMain(*D);
+    Facts.HasExitHandlers |= D->hasAttr<DestructorAttr>();
     // Verifiers ignore an entry in .init_array, like the equivalent assembly.
     Facts.HasAssembly |= isa<VarDecl>(D) && runsOutsideMain(*D);
     return true;
@@ -138,6 +171,9 @@ public:
     const auto *E = dyn_cast<Expr>(S);
     if (!E)
       return true;
+    if (const auto *Atomic = dyn_cast<AtomicExpr>(E);
+        Atomic && isWeaklyOrdered(*Atomic, Context) && isInProgram(*E))
+      appendUnique(Facts.ModelAssumptions, "weak-atomics");
     if (isa<VAArgExpr>(E) && isInProgram(*E))
       Facts.UsesVaArg = true;
     if (E->isGLValue() && isVolatile(E->getType()) && isInProgram(*E))
@@ -240,6 +276,10 @@ private:
     Facts.ReportsPreconditions |= Name == "__transver_need";
     Facts.UsesTime |= has(Name, Trait::ReadsClock) && !Seeds.count(&Use);
     Facts.HasThreads |= has(Name, Trait::StartsThreads);
+    if (has(Name, Trait::CreatesPthread) && &Use != Callee && isInProgram(Use))
+      appendUnique(Facts.ModelAssumptions, "indirect-threads");
+    Facts.HasExitHandlers |=
+        has(Name, Trait::RegistersExitHandler) && isInProgram(Use);
     Facts.SetsMutexType |= has(Name, Trait::SetsMutexType);
     Facts.MayBlock |=
         has(Name, Trait::Waits) && has(Name, Trait::IsInThreadLibrary);
@@ -252,7 +292,7 @@ private:
       Facts.Frees = true;
     Facts.Allocates |=
         (has(Name, External::Allocates) || has(Name, External::Resizes) ||
-         has(Name, Trait::AllocatesAt1)) &&
+         has(Name, Trait::AllocatesAt1) || has(Name, Trait::AllocatesInside)) &&
         !hasOwnBody(F) && isInProgram(Use);
     Facts.IsVerificationTask |=
         compat::startsWith(Name, "__VERIFIER_") && isInProgram(Use);
@@ -312,10 +352,17 @@ reported::ProgramFacts combineFacts(const reported::ProgramFacts &Input,
   // The instrumentation scans memory through volatile pointers, which does
   // not make the program's behavior depend on its environment.
   Output.HasVolatile = Input.HasVolatile;
+  Output.HasExitHandlers = Input.HasExitHandlers;
   Output.Seedings = Input.Seedings;
   Output.MayRepeatSeed = Input.MayRepeatSeed;
   Output.Untestable = Input.Untestable;
   Output.IsVerificationTask = Input.IsVerificationTask;
+  // Generated code has weak definitions of its own, and one thread sees its own accesses in order.
+  llvm::erase_if(Output.ModelAssumptions, [&](const std::string &Name) {
+    return Name == "weak-definitions"
+               ? !llvm::is_contained(Input.ModelAssumptions, Name)
+               : Name == "weak-atomics" && !Input.HasThreads;
+  });
   Output.HasOnlyChoices = Input.Nondet.empty() && !Output.Nondet.empty();
   return Output;
 }

@@ -1,4 +1,4 @@
-//===- ModelLimits.h - Limits of the library models -------------*- C++ -*-===//
+//===- ModelLimits.h - Limits and assumptions of proofs ---------*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
 // A model that cannot represent every behavior of a library function has a
@@ -50,45 +50,74 @@ inline std::string describeModelLimit(llvm::StringRef Text) {
   return Feature.empty() ? "" : "the library models do not support " + Feature;
 }
 
-/// An assumption about the environment under which a library model is valid.
-/// Proofs that use the model list it.
+/// Something that a proof may rest on. Each proof lists those that it has used.
 struct ModelAssumption {
-  /// A model makes the assumption by declaring or using this enumerator.
+  /// A model or a harness makes the assumption by declaring this enumerator. If
+  /// it is empty, output/ProgramFacts.cpp finds the assumption.
   llvm::StringLiteral Enumerator;
   llvm::StringLiteral Name; ///< Identifies the assumption in the report.
   /// The wording of the assumption in a verdict. `{}` stands for the maximum
   /// input size.
   llvm::StringLiteral Description;
-  /// True if the shape analysis replaces the model by a function contract that
-  /// does not need the assumption.
-  bool HasContract;
+  enum SubjectKind {
+    Machine,
+    /// Likewise, but the shape analysis has a contract that does not need it.
+    MachineOrContract,
+    /// A proof may not assume it, so the result is "holds if Description".
+    Program,
+    /// Likewise, but the static analyses do not need it.
+    ProgramInEngines
+  } About = Machine;
 };
 
+/// The precondition under which no two arguments of one type alias.
+constexpr char NoAliasCondition[] = "no two pointers to the same object";
+
+/// The assumptions that a harness makes (passes/entry/Entry.h).
+constexpr ModelAssumption BoundedArguments = {"__model_bounded_arguments",
+                                              "bounded-arguments",
+                                              "for arrays of up to 1 GiB"};
+constexpr ModelAssumption DisjointArguments = {
+    "__model_disjoint_arguments", "disjoint-arguments",
+    "no argument points into an object of another type",
+    ModelAssumption::Program};
+constexpr ModelAssumption SharedBlocks = {
+    "__model_shared_blocks", "shared-blocks",
+    "no pointer that it overwrites is the last one to a block",
+    ModelAssumption::Program};
+
 constexpr ModelAssumption ModelAssumptions[] = {
-    {"__model_input_size", "input-size", "for inputs of up to {}", false},
-    {"__model_one_locale", "c-locale", "for locales that behave like \"C\"",
-     false},
+    {"__model_input_size", "input-size", "for inputs of up to {}"},
+    {"__model_one_locale", "c-locale", "for locales that behave like \"C\""},
     {"__model_files_stay", "stable-files",
      "for files that can be reread and whose size no other process changes",
-     true},
+     ModelAssumption::MachineOrContract},
     {"__model_short_entries", "short-user-entries",
-     "for user and group database entries with short strings", false},
+     "for user and group database entries with short strings"},
     {"__model_most_seconds", "bounded-cpu-time",
-     "for up to 34 years of processor time", true},
+     "for up to 34 years of processor time",
+     ModelAssumption::MachineOrContract},
     {"__model_peers_respond", "responsive-peers",
-     "for network peers that eventually respond", false},
+     "for network peers that eventually respond"},
     {"__model_ignores_no_signal", "default-signals",
-     "for a program that is started with no signal ignored or blocked", false},
-    // The plugin makes these without an enumerator (output/ProgramFacts.cpp).
+     "for a program that is started with no signal ignored or blocked"},
+    BoundedArguments,
+    DisjointArguments,
+    SharedBlocks,
     {"", "plain-rounding",
-     "for floating-point operations that are each rounded to their type",
-     false},
+     "for floating-point operations that are each rounded to their type"},
     {"", "no-builtins",
      "for a build that calls the program's own library functions "
-     "(-fno-builtin)",
-     false},
+     "(-fno-builtin)"},
     {"", "opaque-pointers",
-     "for executions that read no pointer in a union as a number", false}};
+     "for executions that read no pointer in a union as a number"},
+    {"", "weak-definitions", "the linker replaces no weak definition",
+     ModelAssumption::Program},
+    {"", "indirect-threads",
+     "threads can be created through a function pointer",
+     ModelAssumption::ProgramInEngines},
+    {"", "weak-atomics", "atomic operations are sequentially consistent",
+     ModelAssumption::ProgramInEngines}};
 
 } // namespace transver
 

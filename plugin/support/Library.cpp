@@ -3,6 +3,7 @@
 
 #include "support/Library.h"
 #include "automaton/DiagnosticSink.h"
+#include "shared/Wildcards.h"
 #include "support/Compat.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
@@ -142,17 +143,26 @@ bool hasSignificantAsmLabel(const Decl &D) {
 }
 
 bool hasUnknownMemoryEffects(const FunctionDecl &F) {
+  if (!F.getIdentifier())
+    return false;
+  // Headers call listed helpers, such as `__overflow`, in place of a public function.
+  const bool IsInternal =
+      matchesAny(F.getName(),
+                 "__model_* __transver_* __VERIFIER_* __CPROVER_*") ||
+      (compat::startsWith(F.getName(), "__") &&
+       !libraryTable().getTraits(withoutBuiltin(F.getName())).empty());
   // The engines implement threads and signals themselves.
-  return !F.hasBody() && F.getIdentifier() && !F.getBuiltinID() &&
+  return !F.hasBody() && !F.getBuiltinID() &&
          externalOf(F) == External::Stateful &&
          F.getASTContext().getSourceManager().isInSystemHeader(
              F.getFirstDecl()->getLocation()) &&
          !has(F, Trait::NoCapture) && !has(F, Trait::StartsAsyncCode) &&
          !has(F, Trait::OrdersThreads) && !has(F, Trait::IsInThreadLibrary) &&
-         !compat::startsWith(F.getName(), "__") &&
-         llvm::any_of(F.parameters(), [](const ParmVarDecl *P) {
-           return P->getType()->isObjectPointerType();
-         });
+         !IsInternal &&
+         (F.isVariadic() ||
+          llvm::any_of(F.parameters(), [](const ParmVarDecl *P) {
+            return P->getType()->isObjectPointerType();
+          }));
 }
 
 bool scansInput(StringRef Name) {

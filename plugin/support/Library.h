@@ -72,7 +72,7 @@ bool isVerifierIntrinsic(const clang::FunctionDecl &F);
 bool hasSignificantAsmLabel(const clang::Decl &D);
 
 /// Returns true if \p F is a system function without a model that may access or
-/// allocate memory through a pointer parameter in a way that the table does not
+/// allocate memory through an argument in a way that the table does not
 /// describe.
 bool hasUnknownMemoryEffects(const clang::FunctionDecl &F);
 

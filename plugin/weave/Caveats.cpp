@@ -176,8 +176,8 @@ static void reportUncheckedCalls(UnitWeave &Unit, UnitCFAs &CFAs) {
   AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "INBOUNDS"); },
             [&] {
               const Expr *E = findUnboundedArgument(CFAs, Unit.MeasuredMembers);
-              return E ? LocatedReason("it is not checked that this library "
-                                       "call stays within an array member",
+              return E ? LocatedReason("it is not checked that this pointer "
+                                       "stays within an array member",
                                        E->getExprLoc(), Context)
                        : "";
             },

@@ -88,9 +88,9 @@ public:
           JSON.attribute("ignores", ignoresOf(*F));
           addLinkage(*F, JSON);
           JSON.attribute("returnsPointer", mayReturnPointer(*F));
-          if (hasUnknownCallers(*F))
-            JSON.attribute("conventions",
-                           describeParameterConventions(*F, Requirements));
+          JSON.attribute(hasUnknownCallers(*F) ? "conventions"
+                                               : "privateConventions",
+                         describeParameterConventions(*F, Requirements));
           // Incremental checking compares these ranges with the changed lines.
           JSON.attributeArray("reaches", [&] {
             for (const Decl *D : reachedBy(*F))

@@ -4,6 +4,7 @@
 #include "harness/ParameterConventions.h"
 #include "harness/api/Parameters.h"
 #include "passes/entry/Conditions.h"
+#include "shared/ModelLimits.h"
 #include "support/Types.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/Support/Path.h"

@@ -3,6 +3,7 @@
 
 #include "analysis/effects/OrderDependence.h"
 #include "analysis/effects/LibraryCalls.h"
+#include "analysis/effects/NewBlocks.h"
 #include "analysis/effects/PointsTo.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
@@ -22,7 +23,15 @@ struct Footprint {
   /// The library functions whose hidden state changes.
   llvm::SmallPtrSet<const FunctionDecl *, 2> Stateful;
 
+  bool ReadsErrno = false, SetsErrno = false;
+  bool MayEnd = false;  ///< It may end the program.
+  bool MayFail = false; ///< It divides, or accesses memory in a callee.
+
   void join(const Footprint &Other) {
+    ReadsErrno |= Other.ReadsErrno;
+    SetsErrno |= Other.SetsErrno;
+    MayEnd |= Other.MayEnd;
+    MayFail |= Other.MayFail;
     for (const auto &[Member, Objects] : Other.Reads)
       Reads[Member] |= Objects;
     for (const auto &[Member, Objects] : Other.Writes)
@@ -59,51 +68,6 @@ bool modifiesTwice(const Stmt &S) {
   return V && !isa<CallExpr, StmtExpr>(B->getRHS()->IgnoreParenCasts()) &&
          anyIn(B->getRHS(), Modifies);
 }
-
-/// Finds the local pointers that only ever hold a block which their own
-/// activation has allocated.
-class NewBlocks {
-public:
-  bool holdsOne(const Expr *Pointer) {
-    Pointer = Pointer->IgnoreParenCasts();
-    if (const auto *Call = dyn_cast<CallExpr>(Pointer))
-      return Call->getDirectCallee() && allocates(*Call->getDirectCallee());
-    if (const auto *Choice = dyn_cast<ConditionalOperator>(Pointer))
-      return holdsOne(Choice->getTrueExpr()) &&
-             holdsOne(Choice->getFalseExpr());
-    const VarDecl *V = namedVariable(Pointer);
-    if (!V || !V->hasLocalStorage() || isa<ParmVarDecl>(V) ||
-        !V->getType()->isPointerType())
-      return isa<IntegerLiteral>(Pointer);
-    if (const auto [Old, IsNew] = Known.try_emplace(V, false); !IsNew)
-      return Old->second;
-    const bool Holds =
-        (!V->hasInit() || holdsOne(V->getInit())) &&
-        !anyIn(cast<Decl>(V->getDeclContext())->getBody(), [&](const Stmt *S) {
-          const auto *B = dyn_cast<BinaryOperator>(S);
-          return (addressedBy(*S) && variableOf(addressedBy(*S)) == V) ||
-                 (B && B->getOpcode() == BO_Assign &&
-                  namedVariable(B->getLHS()) == V && !holdsOne(B->getRHS()));
-        });
-    return Known[V] = Holds;
-  }
-
-private:
-  bool allocates(const FunctionDecl &F) {
-    if (!hasOwnBody(F))
-      return externalOf(F) == External::Allocates;
-    if (const auto [Old, IsNew] = Known.try_emplace(&F, false); !IsNew)
-      return Old->second;
-    const bool Allocates = !anyIn(F.getBody(), [&](const Stmt *S) {
-      const auto *Return = dyn_cast<ReturnStmt>(S);
-      return Return &&
-             !(Return->getRetValue() && holdsOne(Return->getRetValue()));
-    });
-    return Known[&F] = Allocates;
-  }
-
-  llvm::DenseMap<const Decl *, bool> Known;
-};
 
 class OrderChecker {
 public:
@@ -178,6 +142,10 @@ private:
                    OnlyReads || Target.isConstQualified() ? To.Reads
                                                           : To.Writes);
     }
+    To.MayEnd |= has(F, Trait::Exits);
+    To.SetsErrno |=
+        Effect == External::Stateful &&
+        (!has(F, Trait::IsDeterministic) || has(F, Trait::StoresEndPointer));
     if (Effect == External::Stateful && F.getIdentifier() &&
         isKnown(F.getName()) && !reportsEndOfFile(Call))
       To.Stateful.insert(F.getCanonicalDecl());
@@ -185,8 +153,19 @@ private:
 
   /// Adds the accesses of \p S itself, without those of its children and callees.
   void addOwn(const Stmt &S, bool ForCaller, Footprint &To) {
+    if (const auto *B = dyn_cast<BinaryOperator>(&S))
+      To.MayFail |= (plainOpcode(*B) == BO_Div || plainOpcode(*B) == BO_Rem) &&
+                    !B->getRHS()->isEvaluatable(Unit.Context);
     if (const auto *Load = dyn_cast<CastExpr>(&S);
         Load && Load->getCastKind() == CK_LValueToRValue) {
+      const Expr *Pointer = rootOf(Load->getSubExpr()).Pointer;
+      const auto *From =
+          Pointer ? dyn_cast<CallExpr>(Pointer->IgnoreParens()) : nullptr;
+      // A callee reads errno after a call of its own.
+      To.ReadsErrno |=
+          !ForCaller && From && From->getDirectCallee() &&
+          has(*From->getDirectCallee(), Trait::ReturnsErrnoAddress);
+      To.MayFail |= ForCaller && Pointer;
       addPlace(Load->getSubExpr(), ForCaller, To.Reads);
     } else if (const Expr *Target = targetOf(&S)) {
       addPlace(Target, ForCaller, To.Writes);
@@ -223,7 +202,8 @@ private:
 
   bool conflict(const Footprint &A, const Footprint &B) const {
     return overlap(A.Writes, B.Reads) || overlap(A.Reads, B.Writes) ||
-           overlap(A.Writes, B.Writes) ||
+           overlap(A.Writes, B.Writes) || (A.ReadsErrno && B.SetsErrno) ||
+           (A.SetsErrno && B.ReadsErrno) ||
            llvm::any_of(A.Stateful,
                         [&](auto *F) { return B.Stateful.count(F); });
   }
@@ -237,7 +217,11 @@ private:
       return check(Generic->getResultExpr());
     forAllChildren(S, [&](const Stmt *Child) {
       const Footprint Own = check(Child);
-      if (!Found && hasUnsequencedOperands(*S) && conflict(All, Own))
+      // In `f(checked(n), 100 / n)`, the first argument guards the second only for Clang.
+      const bool IsGuarded = isa<CallExpr>(S) && All.MayEnd && Own.MayFail &&
+                             overlap(All.Reads, Own.Reads);
+      if (!Found && hasUnsequencedOperands(*S) &&
+          (IsGuarded || conflict(All, Own)))
         Found = cast<Expr>(S);
       All.join(Own);
     });

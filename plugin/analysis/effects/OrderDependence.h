@@ -10,8 +10,11 @@
 // writes what another one accesses. A function's own variables and the blocks
 // that it allocates do not count for its callers.
 //
-// The result over-approximates, except for the order of input, of output and of
-// writes to errno. EvalOrderHazards.h serves another purpose: it makes a
+// It also matters if one operand reads errno and another may set it, or if an argument may
+// exit and a later one, which reads the same object, may fail.
+//
+// The result over-approximates, except for the order of input and of output.
+// EvalOrderHazards.h serves another purpose: it makes a
 // verifier follow Clang's order.
 //
 //===----------------------------------------------------------------------===//

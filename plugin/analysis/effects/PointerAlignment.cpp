@@ -26,6 +26,13 @@ uint64_t getPointeeAlignment(QualType Pointer, const ASTContext &Context) {
 
 namespace {
 
+/// Returns true for the argument of `%ms`, whose result needs no alignment.
+bool isAddressOfString(const Expr &E) {
+  const QualType To = E.IgnoreParenCasts()->getType()->getPointeeType();
+  return !To.isNull() && To->isPointerType() &&
+         To->getPointeeType()->isCharType();
+}
+
 class MisalignmentFinder : public UserCodeVisitor {
 public:
   explicit MisalignmentFinder(ASTContext &Context) : Context(Context) {}
@@ -111,7 +118,7 @@ public:
       // Bytes that come from elsewhere may be read as a pointer.
       const bool IsUntyped =
           I >= F->getNumParams()
-              ? has(*F, Trait::Scans)
+              ? has(*F, Trait::Scans) && !isAddressOfString(*Argument)
               : Argument->getType()->isVoidPointerType() &&
                     !Argument->getType()->getPointeeType().isConstQualified() &&
                     !Clears &&

@@ -21,39 +21,6 @@ static StringRef identifierOf(const FunctionDecl &F) {
   return F.getIdentifier() ? F.getName() : "";
 }
 
-Sync syncOf(const CallExpr &Call) {
-  constexpr unsigned Any = ~0u;
-  static constexpr std::tuple<Trait, Sync, unsigned> KindAndArity[] = {
-      {Trait::CreatesPthread, Sync::Create, 4},
-      {Trait::JoinsPthread, Sync::Join, 2},
-      {Trait::ExitsPthread, Sync::Exit, 1},
-      {Trait::InitializesLock, Sync::Reset, 2},
-      {Trait::AcquiresLock, Sync::Lock, 1},
-      {Trait::TriesLock, Sync::TryLock, 1},
-      {Trait::AcquiresReadLock, Sync::ReadLock, 1},
-      {Trait::ReleasesLock, Sync::Unlock, 1},
-      {Trait::WaitsOnCondition, Sync::Wait, 2},
-      {Trait::BeginsAtomicSection, Sync::BeginAtomic, 0},
-      {Trait::EndsAtomicSection, Sync::EndAtomic, 0},
-      {Trait::KeepsLocks, Sync::Other, Any},
-  };
-  if (const FunctionDecl *F = Call.getDirectCallee(); F && !hasOwnBody(*F))
-    for (const auto &[Class, Kind, Arity] : KindAndArity)
-      if (has(*F, Class) && (Arity == Any || Arity == Call.getNumArgs()))
-        return Kind;
-  return Sync::None;
-}
-
-bool isFree(const Access &A) {
-  const auto *Call = dyn_cast<CallExpr>(A.Operation);
-  return Call && (externalOf(*Call->getDirectCallee()) == External::Frees ||
-                  externalOf(*Call->getDirectCallee()) == External::Resizes);
-}
-
-bool isAtomicFunction(const FunctionDecl &F) {
-  return compat::startsWith(identifierOf(F), "__VERIFIER_atomic_");
-}
-
 /// Returns the reference to the function that \p E names, or null.
 static const DeclRefExpr *functionReferenceIn(const Expr *E) {
   E = E->IgnoreParenCasts();
@@ -69,9 +36,8 @@ static const DeclRefExpr *functionReferenceIn(const Expr *E) {
 static bool hasHiddenEffects(const FunctionDecl &F, const CallExpr &Call) {
   const StringRef Name = identifierOf(F);
   if (syncOf(Call) != Sync::None || has(F, Trait::Aborts) ||
-      has(F, Trait::Asserts) ||
-      matchesAny(Name, "__transver_* __CPROVER_* __model_fails_* "
-                       "__model_gives_up __model_then_ends __model_then_exits"))
+      has(F, Trait::Asserts) || has(F, Trait::InjectsFailure) ||
+      matchesAny(Name, "__transver_* __CPROVER_*"))
     return false;
   switch (externalEffectOf(F)) {
   case External::NoReturn:
@@ -253,6 +219,8 @@ private:
       Modified.insert(variableOf(Target)->getCanonicalDecl());
     if (!Harmless.count(&S))
       Addresses.visit(S);
+    if (const Expr *Fails = failureOfCreation(S))
+      FailedCreations.insert(Fails);
     if (const auto *Call = dyn_cast<CallExpr>(&S)) {
       Harmless.insert(functionReferenceIn(Call->getCallee()));
       if (syncOf(*Call) == Sync::Create) {
@@ -404,6 +372,11 @@ private:
       }
       break;
     case Operation::Kind::Assume:
+      // A thread that is not created is like one that does nothing. Without this
+      // branch, the handle is still known at the join.
+      if (const auto *E = dyn_cast_or_null<Expr>(Op.Node);
+          E && Op.Truth && FailedCreations.count(E->IgnoreParenImpCasts()))
+        return false;
       if (const CallExpr *Call = successfulCall(Op);
           Call && syncOf(*Call) == Sync::TryLock)
         acquire(Memory.at(Call->getArg(0), In.Known), true, S);
@@ -668,6 +641,8 @@ private:
   llvm::DenseSet<const Stmt *> Effects;
   /// The expressions that take an address which the program cannot keep.
   llvm::DenseSet<const Stmt *> Harmless;
+
+  llvm::DenseSet<const Expr *> FailedCreations;
   llvm::SetVector<const FunctionDecl *> Taken;
   llvm::DenseSet<const FunctionDecl *> SeenModels;
   std::vector<const Expr *> Passed;

@@ -43,6 +43,9 @@ enum class Sync {
   Other ///< Affects neither locks nor data.
 };
 Sync syncOf(const clang::CallExpr &Call);
+/// Returns `c` if \p S is `c ? ERROR : pthread_create(...)`, as
+/// passes/link/AllocationFailures.h writes it, and otherwise null.
+const clang::Expr *failureOfCreation(const clang::Stmt &S);
 
 /// Returns true if \p F runs as one atomic section.
 bool isAtomicFunction(const clang::FunctionDecl &F);

@@ -13,10 +13,85 @@ namespace {
 
 constexpr unsigned MinBits = 32;
 
-/// Returns the side of the comparison \p B that it requires to be the greater.
-const Expr *greaterSide(const BinaryOperator &B) {
-  return B.getOpcode() == BO_LT || B.getOpcode() == BO_LE ? B.getRHS()
-                                                          : B.getLHS();
+/// What must hold for a loop to continue: E, or its negation.
+struct Test {
+  const Expr *E;
+  bool IsNegated = false;
+
+  const BinaryOperator *comparison() const {
+    const auto *B = dyn_cast<BinaryOperator>(E);
+    return B && B->isComparisonOp() ? B : nullptr;
+  }
+  BinaryOperatorKind opcode() const {
+    const BinaryOperatorKind Own = comparison()->getOpcode();
+    return IsNegated ? BinaryOperator::negateComparisonOp(Own) : Own;
+  }
+  /// Returns the side that must be the greater, or the other one.
+  const Expr *side(bool Greater) const {
+    return (opcode() == BO_LT || opcode() == BO_LE) == Greater
+               ? comparison()->getRHS()
+               : comparison()->getLHS();
+  }
+};
+
+const Stmt *bodyOf(const Stmt &Loop) {
+  if (const auto *For = dyn_cast<ForStmt>(&Loop))
+    return For->getBody();
+  const auto *While = dyn_cast<WhileStmt>(&Loop);
+  return While ? While->getBody() : cast<DoStmt>(Loop).getBody();
+}
+
+/// Returns the statements of \p S if it is a block, and otherwise \p S.
+SmallVector<const Stmt *, 8> statementsOf(const Stmt *S) {
+  if (const auto *Block = dyn_cast<CompoundStmt>(S))
+    return {Block->body_begin(), Block->body_end()};
+  return {S};
+}
+
+/// Returns the conjuncts of the loop's condition, or else those that guard its exits.
+SmallVector<Test, 4> testsOf(const Stmt &Loop) {
+  SmallVector<Test, 4> Tests;
+  for (const Expr *Each : conjunctsOf(controllingExpression(&Loop)))
+    if (!isa<IntegerLiteral>(Each))
+      Tests.push_back({Each});
+  if (Tests.empty())
+    for (const Stmt *S : statementsOf(bodyOf(Loop)))
+      if (const auto *If = dyn_cast<IfStmt>(S);
+          If && llvm::any_of(statementsOf(If->getThen()), [](const Stmt *Each) {
+            return isa<BreakStmt, ReturnStmt, GotoStmt>(Each);
+          }))
+        Tests.push_back({If->getCond()->IgnoreParens(), /*IsNegated=*/true});
+  return Tests;
+}
+
+/// Returns an update of the variable \p Counter that each iteration of \p Loop executes, or null.
+const Expr *stepOf(const Expr *Counter, const Stmt &Loop) {
+  Counter = Counter->IgnoreParenImpCasts();
+  if (targetOf(Counter))
+    return Counter;
+  const VarDecl *V = namedVariable(Counter);
+  SmallVector<const Stmt *, 8> Parts = statementsOf(bodyOf(Loop));
+  if (const auto *For = dyn_cast<ForStmt>(&Loop))
+    Parts.push_back(For->getInc());
+  const Expr *Step = nullptr;
+  for (const Stmt *Part : Parts)
+    if (V && isa_and_nonnull<Expr>(Part))
+      forEachIn(Part, [&](const Stmt *S) {
+        if (targetOf(S) && namedVariable(targetOf(S)) == V)
+          Step = cast<Expr>(S);
+      });
+  return Step;
+}
+
+/// Returns the variable, member or function whose value \p E is, or null.
+const Decl *sourceOf(const Expr *E) {
+  E = E->IgnoreParens();
+  if (const auto *Call = dyn_cast<CallExpr>(E))
+    return Call->getDirectCallee() ? Call->getDirectCallee()->getDefinition()
+                                   : nullptr;
+  if (const auto *Member = dyn_cast<MemberExpr>(E))
+    return Member->getMemberDecl();
+  return namedVariable(E);
 }
 
 /// The expression `Minuend - Subtrahend - Constant`, of two variables.
@@ -46,7 +121,7 @@ public:
               const KnownValues *Known)
       : Context(Functions[0]->getASTContext()), Known(Known) {
     for (const FunctionDecl *F : Functions)
-      forEachIn(F->getBody(), [&](const Stmt *S) { addDefinitions(*S); });
+      forEachIn(F->getBody(), [&](const Stmt *S) { addDefinitions(*S, *F); });
   }
 
   const Expr *find(const Stmt *S) {
@@ -55,10 +130,9 @@ public:
     const size_t Outer = Enclosing.size();
     const Expr *Found = nullptr;
     if (isa<WhileStmt, DoStmt, ForStmt>(S)) {
-      const auto Tests = conjunctsOf(controllingExpression(S));
-      Found = findIn(Tests);
+      Found = findIn(*S);
       if (!isa<DoStmt>(S))
-        llvm::append_range(Enclosing, Tests);
+        llvm::append_range(Enclosing, conjunctsOf(controllingExpression(S)));
     }
     forEachChild(
         S, [&](const Stmt *Child) { return !Found && !(Found = find(Child)); });
@@ -67,45 +141,102 @@ public:
   }
 
 private:
-  void addDefinitions(const Stmt &S) {
-    if (const auto *B = dyn_cast<BinaryOperator>(&S);
-        B && B->getOpcode() == BO_Assign && namedVariable(B->getLHS()))
-      Definitions[namedVariable(B->getLHS())].push_back(B->getRHS());
+  /// Parents must be visited before their children.
+  void addDefinitions(const Stmt &S, const FunctionDecl &In) {
+    // The ranking function of a loop already fails if its steps wrap around.
+    if (isa<WhileStmt, DoStmt, ForStmt>(S) && !InLoop.count(&S))
+      forEachIn(&S, [&](const Stmt *Each) { InLoop.insert(Each); });
+    if (const Expr *Target = targetOf(&S); Target && sourceOf(Target)) {
+      if (const auto *B = dyn_cast<BinaryOperator>(&S);
+          B && B->getOpcode() == BO_Assign)
+        Definitions[sourceOf(Target)].push_back(B->getRHS());
+      else if (namedVariable(Target) && !InLoop.count(&S))
+        Definitions[sourceOf(Target)].push_back(cast<Expr>(&S));
+    }
     if (const auto *Decls = dyn_cast<DeclStmt>(&S))
       for (const Decl *D : Decls->decls())
         if (const auto *V = dyn_cast<VarDecl>(D); V && V->hasInit())
           Definitions[V].push_back(V->getInit());
+    if (const auto *List = dyn_cast<InitListExpr>(&S);
+        List && List->getType()->isStructureType())
+      for (const auto [Member, Value] : llvm::zip(
+               List->getType()->getAsRecordDecl()->fields(), List->inits()))
+        Definitions[Member].push_back(Value);
+    if (const auto *Return = dyn_cast<ReturnStmt>(&S);
+        Return && Return->getRetValue())
+      Definitions[&In].push_back(Return->getRetValue());
     const auto *Call = dyn_cast<CallExpr>(&S);
-    if (const FunctionDecl *F = Call && Call->getDirectCallee()
-                                    ? Call->getDirectCallee()->getDefinition()
-                                    : nullptr)
+    if (const auto *F =
+            cast_or_null<FunctionDecl>(Call ? sourceOf(Call) : nullptr))
       for (const auto [Parameter, Argument] :
            llvm::zip(F->parameters(), Call->arguments()))
         Definitions[Parameter].push_back(Argument);
   }
 
-  /// Returns a bound among \p Tests that may have wrapped, unless another one is sound.
-  const Expr *findIn(ArrayRef<const Expr *> Tests) {
+  /// Returns a bound of \p Loop that may have wrapped, unless another one limits a counter.
+  const Expr *findIn(const Stmt &Loop) {
     const Expr *Found = nullptr;
-    for (const Expr *Test : Tests) {
-      const auto *B = dyn_cast<BinaryOperator>(Test);
-      if (B && B->isRelationalOp() && !mayHaveWrapped(greaterSide(*B)))
-        return nullptr;
-      if (B && B->isRelationalOp())
-        Found = greaterSide(*B);
-      else if (B && B->getOpcode() == BO_NE &&
-               (mayHaveWrapped(B->getLHS()) || mayHaveWrapped(B->getRHS())))
+    for (const Test &Each : testsOf(Loop)) {
+      const BinaryOperator *B = Each.comparison();
+      if (B && B->isRelationalOp()) {
+        if (mayHaveWrapped(Each.side(/*Greater=*/true)))
+          Found = Each.side(/*Greater=*/true);
+        else if (stepOf(B->getLHS(), Loop) || stepOf(B->getRHS(), Loop))
+          return nullptr;
+      } else if (B && Each.opcode() == BO_NE &&
+                 (mayHaveWrapped(B->getLHS()) || mayHaveWrapped(B->getRHS()) ||
+                  mayStartBeyond(*B->getLHS(), *B->getRHS(), Loop))) {
         Found = B;
-      else if (isa<UnaryOperator>(Test) && mayHaveWrapped(Test))
-        Found = Test;
+      } else if (isa<UnaryOperator>(Each.E) && mayHaveWrapped(Each.E)) {
+        Found = Each.E;
+      }
     }
     return Found;
   }
 
+  /// Returns true if \p Loop increments \p Counter, which may exceed \p Bound at first.
+  bool mayStartBeyond(const Expr &Counter, const Expr &Bound,
+                      const Stmt &Loop) {
+    const auto *Step = dyn_cast_or_null<UnaryOperator>(stepOf(&Counter, Loop));
+    Interval Limit;
+    if (!Step || !Step->isIncrementOp() || !isWide(*Step) ||
+        !intervalOf(&Bound, Context, Limit, Known))
+      return false;
+    const Decl *V = sourceOf(Step->getSubExpr());
+    SmallVector<const Expr *, 2> Starts = Definitions.lookup(V);
+    if (const auto *For = dyn_cast<ForStmt>(&Loop))
+      if (const auto *Init = dyn_cast_or_null<BinaryOperator>(For->getInit());
+          Init && Init->getOpcode() == BO_Assign &&
+          sourceOf(Init->getLHS()) == V)
+        Starts = {Init->getRHS()};
+    return Starts.empty() || llvm::any_of(Starts, [&](const Expr *Start) {
+             Interval First;
+             return !intervalOf(Start, Context, First, Known) ||
+                    First.High.sgt(Limit.Low);
+           });
+  }
+
+  bool mayBeZero(const Expr *E) const {
+    Interval Values;
+    return !intervalOf(E, Context, Values, Known) || Values.Low.isNonPositive();
+  }
+  bool mayStartAtZero(const Expr &Counter) const {
+    const SmallVector<const Expr *, 2> Starts =
+        Definitions.lookup(sourceOf(&Counter));
+    return Starts.empty() || llvm::any_of(Starts, [&](const Expr *Start) {
+             return mayBeZero(Start);
+           });
+  }
+
+  bool isWide(const Expr &E) const {
+    return E.getType()->isUnsignedIntegerType() &&
+           Context.getIntWidth(E.getType()) >= MinBits;
+  }
+
   bool followsFromEnclosing(const Difference &D) const {
     return D.Minuend && D.Subtrahend &&
-           llvm::any_of(Enclosing, [&](const Expr *Test) {
-             const auto *B = dyn_cast<BinaryOperator>(Test);
+           llvm::any_of(Enclosing, [&](const Expr *Outer) {
+             const auto *B = dyn_cast<BinaryOperator>(Outer);
              if (!B || B->getOpcode() != BO_LT)
                return false;
              const Difference Bound(B->getRHS());
@@ -119,10 +250,9 @@ private:
   bool mayHaveWrapped(const Expr *E) {
     E = E->IgnoreParens();
     Interval Own, Left, Right;
-    if (!E->getType()->isUnsignedIntegerType() ||
-        Context.getIntWidth(E->getType()) < MinBits ||
-        E->isEvaluatable(Context) || !intervalOf(E, Context, Own, Known) ||
-        Own.High.getActiveBits() < Context.getIntWidth(E->getType()))
+    if (!isWide(*E) || E->isEvaluatable(Context) ||
+        !intervalOf(E, Context, Own, Known) ||
+        Own.High.getActiveBits() < MinBits)
       return false;
     if (const auto *Cast = dyn_cast<CastExpr>(E)) {
       const Expr *From = Cast->getSubExpr();
@@ -133,17 +263,23 @@ private:
                  : mayHaveWrapped(From);
     }
     if (const auto *U = dyn_cast<UnaryOperator>(E))
-      return U->isDecrementOp() && mayHaveWrapped(U->getSubExpr());
+      return U->isDecrementOp() &&
+             (mayHaveWrapped(U->getSubExpr()) ||
+              (mayBeZero(U->getSubExpr()) &&
+               (!InLoop.count(U) ||
+                (U->isPrefix() && mayStartAtZero(*U->getSubExpr())))));
     if (const auto *B = dyn_cast<BinaryOperator>(E)) {
-      if (B->getOpcode() == BO_Sub && !followsFromEnclosing(Difference(B)) &&
+      if (plainOpcode(*B) == BO_Sub && !followsFromEnclosing(Difference(B)) &&
           intervalOf(B->getLHS(), Context, Left, Known) &&
           intervalOf(B->getRHS(), Context, Right, Known) &&
           Left.Low.slt(Right.High))
         return true;
-      return (B->getOpcode() == BO_Add || B->getOpcode() == BO_Mul) &&
+      if (B->getOpcode() == BO_Div || B->getOpcode() == BO_Shr)
+        return mayHaveWrapped(B->getLHS());
+      return (plainOpcode(*B) == BO_Add || plainOpcode(*B) == BO_Mul) &&
              (mayHaveWrapped(B->getLHS()) || mayHaveWrapped(B->getRHS()));
     }
-    const VarDecl *V = namedVariable(E);
+    const Decl *V = sourceOf(E);
     if (const auto [Old, IsNew] = Wrapped.try_emplace(V, false); !V || !IsNew)
       return Old->second;
     const bool Has =
@@ -161,8 +297,9 @@ private:
 
   const ASTContext &Context;
   const KnownValues *Known;
-  llvm::DenseMap<const VarDecl *, SmallVector<const Expr *, 2>> Definitions;
-  llvm::DenseMap<const VarDecl *, bool> Wrapped;
+  llvm::DenseMap<const Decl *, SmallVector<const Expr *, 2>> Definitions;
+  llvm::DenseMap<const Decl *, bool> Wrapped;
+  llvm::DenseSet<const Stmt *> InLoop;
   SmallVector<const Expr *, 8> Enclosing; ///< The tests of the enclosing loops.
 };
 

@@ -6,10 +6,14 @@
 //
 // This analysis finds the unsigned bounds of 32 or more bits that may be a
 // negative number in disguise: a difference, or a converted signed value, also
-// through local variables and parameters. Intervals rule that out, and so does
-// the condition `i < n` of an enclosing loop for `n - i - 1`. It does not follow
-// a value through memory, the result of a call or a difference of pointers. The loop prover has its own,
-// relational test (engines/loops/analysis/WrapAround.h).
+// through variables, parameters, members and results. It also finds the counters
+// that may start beyond their bound: `do ... while (--n)`, or `i != n` from i > n.
+// Intervals rule these out, and so does the condition `i < n` of an enclosing loop
+// for `n - i - 1`.
+//
+// It does not follow a value through other memory, a compound assignment to a member
+// or a difference of pointers. The loop prover has its own, relational test
+// (engines/loops/analysis/WrapAround.h).
 //
 //===----------------------------------------------------------------------===//
 

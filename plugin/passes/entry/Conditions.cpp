@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/entry/Conditions.h"
+#include "shared/ModelLimits.h"
 #include "support/Types.h"
 #include "llvm/ADT/StringExtras.h"
 

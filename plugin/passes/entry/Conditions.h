@@ -103,7 +103,6 @@ struct Precondition {
 
 /// The descriptions that identify the candidates that may be admissible
 /// (ParameterConventions.h). @{
-constexpr char NoAliasCondition[] = "no two pointers to the same object";
 constexpr char NonNegativeRelation[] = " >= 0";
 inline std::string nonNullCondition(const std::string &Path) {
   return Path + " != NULL";

@@ -5,6 +5,7 @@
 #include "automaton/DiagnosticSink.h"
 #include "passes/entry/Conditions.h"
 #include "passes/entry/InputUsage.h"
+#include "shared/ModelLimits.h"
 #include "support/Compat.h"
 #include "support/Inputs.h"
 #include "support/ModelSource.h"
@@ -79,6 +80,10 @@ public:
     add("$0;", Step);
     attributeInputsTo("");
   }
+  /// Records that a proof rests on \p Assumption.
+  void require(const ModelAssumption &Assumption) {
+    variable(c::quote("enum { $0 }", Assumption.Enumerator));
+  }
   /// Records that the harness omits some inputs here, for the reason \p Reason.
   void markIncomplete(const Twine &Reason) {
     mark("!" + Reason);
@@ -128,6 +133,7 @@ public:
                                 ? typeOf(P).getUnqualifiedType()
                                 : Context.getPointerType(CastPointee);
       Given.push_back(Name);
+      ParameterNames.push_back(Text);
       if (Context.hasSameType(P.getOriginalType(),
                               Context.getBuiltinVaListType())) {
         Out.variable(c::quote("__builtin_va_list $0", Name));
@@ -204,6 +210,13 @@ public:
     if (F.isVariadic())
       Out.markIncomplete("the harness passes no variadic arguments");
 
+    if (Sizes)
+      Out.require(BoundedArguments);
+    if (Usage.WritesThroughPointer && mayViewAnotherType(F))
+      Out.require(DisjointArguments);
+    if (E.ChecksLeaks && Usage.MayDropPointer && HasStoredPointer)
+      Out.require(SharedBlocks);
+
     Out.mark("entry");
     for (const Requirement &R : E.Stated)
       if (const Code Holds = conditionOnInputs(R, F, Inputs); !Holds.empty())
@@ -246,6 +259,26 @@ private:
                ? c::parens(as(Context.getPointerType(To.getUnqualifiedType()),
                               Pointer))
                : Pointer;
+  }
+
+  /// Returns true if a parameter of \p F may point into an input of another type, which
+  /// the harness does not try.
+  bool mayViewAnotherType(const FunctionDecl &F) const {
+    return llvm::any_of(F.parameters(), [&](const ParmVarDecl *P) {
+      const QualType View = typeOf(*P)->getPointeeType();
+      if (View.isNull() || View->isFunctionType() ||
+          P->getType().isRestrictQualified() ||
+          (View->isVoidType() &&
+           (!Usage.isIndexed(View) || !Usage.getCastPointee(*P).isNull())))
+        return false;
+      return llvm::any_of(ByType, [&](const auto &Each) {
+        const QualType Whole(Each.first, 0);
+        return !Each.second.empty() && !Whole->isFunctionType() &&
+               !Whole->isIncompleteType() &&
+               !Context.hasSameUnqualifiedType(View, Whole) &&
+               Usage.canView(View, Whole, Context);
+      });
+    });
   }
 
   static bool isNeverNull(const FunctionDecl &F, unsigned I) {
@@ -359,6 +392,8 @@ private:
   void initializePointer(QualType T, const InputPath &S, bool IsNeverNull) {
     const QualType To = T->getPointeeType();
     Out.add("$0 = 0;", S.LValue);
+    HasStoredPointer |=
+        !To->isFunctionType() && !llvm::is_contained(ParameterNames, S.Text);
     if (S.Depth < 2)
       Inputs.Pointers.push_back({S, "", To});
     if (S.Depth >= MaxDepth || Objects >= ObjectLimit)
@@ -509,6 +544,13 @@ private:
     if (!Prototype || (!IsVoid && Input.empty() && Size.empty()))
       return Out.markIncomplete("the harness only covers the case that '" +
                                 S.Text + "' is null");
+    if (Usage.MayLendMemory &&
+        llvm::any_of(Prototype->param_types(), [](QualType T) {
+          return T->isObjectPointerType() &&
+                 !T->getPointeeType().isConstQualified();
+        }))
+      Out.markIncomplete("the harness's '" + S.Text +
+                         "' does not write through its arguments");
     Codes Parameters;
     for (unsigned I = 0; I < Prototype->getNumParams(); ++I)
       Parameters.push_back(declare(Prototype->getParamType(I),
@@ -567,6 +609,9 @@ private:
   HarnessSource Out;
   unsigned Objects = 0, Sizes = 0, ObjectLimit = MaxObjects;
   Codes Blocks;
+  std::vector<std::string> ParameterNames;
+  /// An input other than a parameter is a pointer.
+  bool HasStoredPointer = false;
   Arguments Inputs;
   /// The pointer inputs created so far, by canonical pointee type.
   llvm::DenseMap<const Type *, std::vector<Pointer>> ByType;

@@ -45,6 +45,7 @@ struct Entry {
   /// True if a property automaton checks the state at program exit, as the
   /// check for memory leaks does.
   bool ChecksExit = false;
+  bool ChecksLeaks = false;
   /// Makes the harness log which candidate preconditions its inputs satisfy.
   /// The driver reads this log when it replays a counterexample.
   bool LogsPreconditions = false;

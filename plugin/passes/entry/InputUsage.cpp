@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/entry/InputUsage.h"
+#include "analysis/effects/NewBlocks.h"
 #include "support/Library.h"
+#include "support/ModelCode.h"
 #include "support/Reached.h"
+#include "support/Types.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/ASTContext.h"
@@ -72,6 +75,9 @@ public:
     return true;
   }
   bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->isAssignmentOp())
+      noteStore(*E->getLHS(),
+                E->getOpcode() == BO_Assign && !movesWithinBlock(*E));
     if (E->isAdditiveOp() || E->getOpcode() == BO_AddAssign ||
         E->getOpcode() == BO_SubAssign) {
       count(E->getLHS()->getType());
@@ -83,16 +89,20 @@ public:
     return true;
   }
   bool VisitUnaryOperator(UnaryOperator *E) override {
-    if (E->isIncrementDecrementOp())
+    if (E->isIncrementDecrementOp()) {
       count(E->getType());
+      noteStore(*E->getSubExpr(), /*Replaces=*/false);
+    }
     return true;
   }
   bool VisitCallExpr(CallExpr *E) override {
     const FunctionDecl *F = E->getDirectCallee();
     if (!F)
       Found.MayAllocate |= E->getType()->isPointerType();
-    for (const Expr *Argument : E->arguments())
+    for (const Expr *Argument : E->arguments()) {
       noteExtent(*Argument, 0);
+      noteArgument(*Argument, F);
+    }
     if (!F || F->hasBody())
       return true;
     const External Does = externalOf(*F);
@@ -111,6 +121,12 @@ public:
   }
   bool VisitCastExpr(CastExpr *E) override {
     const QualType From = E->getSubExpr()->getType(), To = E->getType();
+    // A conversion from or to `void *` lets the code read what a callback's context points to.
+    if (E->getCastKind() == CK_BitCast &&
+        To->isVoidPointerType() != From->isVoidPointerType() &&
+        !ForLibrary.count(E) && !Blocks.holdsOne(E->getSubExpr()))
+      ErasesType = true;
+    Found.MayLendMemory |= ErasesType && PassesContext;
     if (From->isVoidPointerType() && To->isPointerType() &&
         !To->isVoidPointerType())
       if (const auto *Name =
@@ -133,6 +149,59 @@ public:
   }
 
 private:
+  /// Returns true for `p = p + n`.
+  static bool movesWithinBlock(const BinaryOperator &Assignment) {
+    const auto *Sum =
+        dyn_cast<BinaryOperator>(Assignment.getRHS()->IgnoreParenImpCasts());
+    return Sum && Sum->isAdditiveOp() &&
+           Expr::isSameComparisonOperand(Sum->getLHS(), Assignment.getLHS());
+  }
+  void noteStore(const Expr &Target, bool Replaces) {
+    const VarDecl *V = variableOf(&Target);
+    const Expr *Pointer = rootOf(&Target).Pointer;
+    if (V ? V->hasLocalStorage() : !Pointer || Blocks.holdsOne(Pointer))
+      return;
+    Found.WritesThroughPointer = true;
+    Found.MayDropPointer |= Replaces &&
+                            !Target.getType()->isFunctionPointerType() &&
+                            holdsPointer(Target.getType(), Context);
+  }
+  /// \p Callee is null for a call through a pointer.
+  void noteArgument(const Expr &Argument, const FunctionDecl *Callee) {
+    const QualType To = Argument.getType()->getPointeeType();
+    if (Callee && !hasOwnBody(*Callee))
+      ForLibrary.insert(&Argument);
+    if (To.isNull() || To.isConstQualified() || To->isFunctionType() ||
+        (Callee && hasOwnBody(*Callee)) ||
+        Argument.IgnoreParenCasts()->isNullPointerConstant(
+            const_cast<ASTContext &>(Context), Expr::NPC_NeverValueDependent))
+      return;
+    const Expr *Plain = Argument.IgnoreParenCasts();
+    if (!Callee) {
+      // Only the callback's owner can read behind a `void *` that the code has not made.
+      PassesContext = true;
+      Found.MayLendMemory |=
+          ErasesType || !Plain->getType()->isVoidPointerType();
+    } else if (externalOf(*Callee) == External::Fills ||
+               externalOf(*Callee) == External::CopiesString ||
+               externalOf(*Callee) == External::Stateful) {
+      const Expr *Object = addressedBy(*Argument.IgnoreParenNoopCasts(Context));
+      if (const auto *Cast = dyn_cast<CastExpr>(&Argument); !Object && Cast)
+        Object = addressedBy(*Cast->getSubExpr()->IgnoreParens());
+      if (Object) {
+        noteStore(*Object, /*Replaces=*/true);
+      } else if (!Blocks.holdsOne(Plain) && !isStream(To)) {
+        const QualType Whole = Plain->getType()->getPointeeType();
+        Found.WritesThroughPointer = true;
+        Found.MayDropPointer |= !Whole.isNull() && !Whole->isIncompleteType() &&
+                                holdsPointer(Whole, Context);
+      }
+    }
+  }
+  bool isStream(QualType T) const {
+    return !Context.getFILEType().isNull() &&
+           Context.hasSameUnqualifiedType(T, Context.getFILEType());
+  }
   void noteExtent(const Expr &E, unsigned More) {
     constexpr unsigned MaxExtent = 64, MaxCount = 8;
     if (const auto *N = dyn_cast<IntegerLiteral>(E.IgnoreParenImpCasts());
@@ -151,7 +220,9 @@ private:
 
   InputUsage &Found;
   const ASTContext &Context;
-  llvm::DenseSet<const Expr *> Released;
+  llvm::DenseSet<const Expr *> Released, ForLibrary;
+  NewBlocks Blocks;
+  bool ErasesType = false, PassesContext = false;
 };
 
 InputUsage::InputUsage(ArrayRef<const FunctionDecl *> Functions) {
@@ -180,6 +251,18 @@ InputUsage::InputUsage(ArrayRef<const FunctionDecl *> Functions) {
     else
       MutableGlobals.insert(V);
   }
+}
+
+bool InputUsage::canView(QualType View, QualType Whole,
+                         const ASTContext &Context) const {
+  Whole = Context.getBaseElementType(Whole);
+  if (View->isVoidType() || View->isCharType() || plain(View) == plain(Whole))
+    return true;
+  const RecordDecl *Record = Whole->getAsRecordDecl();
+  return Record && llvm::any_of(Record->fields(), [&](const FieldDecl *Member) {
+           return (usesMember(Member) || !Member->getIdentifier()) &&
+                  canView(View, Member->getType(), Context);
+         });
 }
 
 bool InputUsage::isIndexed(QualType T) const {

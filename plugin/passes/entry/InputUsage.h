@@ -38,6 +38,10 @@ struct InputUsage {
            OtherMembers.count(Member->getName());
   }
 
+  /// Whether C lets a pointer to \p View access a part of a \p Whole that the code uses.
+  bool canView(clang::QualType View, clang::QualType Whole,
+               const clang::ASTContext &Context) const;
+
   /// If the `void *` parameter \p P is cast to pointers to exactly one type,
   /// returns that type; otherwise a null type.
   clang::QualType getCastPointee(const clang::ParmVarDecl &P) const {
@@ -54,6 +58,12 @@ struct InputUsage {
   bool MayFree = false;
   /// True if the function or its callees may allocate memory.
   bool MayAllocate = false;
+  /// True if they may store through a pointer.
+  bool WritesThroughPointer = false;
+  /// True if they may overwrite a pointer in memory that existed before the call.
+  bool MayDropPointer = false;
+  /// True if they may pass a callback memory that they can also read.
+  bool MayLendMemory = false;
   /// The lengths of the arrays that the code indexes.
   std::set<uint64_t> Lengths;
   /// How many elements the code may expect behind a pointer: the constants that it

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // A project's own `CHECK(n > 0)` or `default: abort();` is an assertion by
-// another name. Each direct call of abort() is redirected to a wrapper that fails
+// another name. Each use of abort() is redirected to a wrapper that fails
 // as assert() does, so that all engines and replays treat the two alike. In a
 // verification task, abort() only ends an execution.
 //
@@ -13,22 +13,36 @@
 #include "support/Library.h"
 #include "support/ast/Children.h"
 #include "clang/Basic/Builtins.h"
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/SetVector.h"
 
 using namespace clang;
 
 namespace transver {
 
-static bool callsAbort(const CallExpr &Call) {
-  const FunctionDecl *F = Call.getDirectCallee();
-  return F && !F->hasBody() && !Call.getNumArgs() &&
-         has(*F, Trait::RaisesAbort) &&
-         isa<DeclRefExpr>(Call.getCallee()->IgnoreParenImpCasts());
-}
-
-void redirectAborts(RewrittenUnit &Unit, bool IsAssertion, bool MayGiveUp) {
+void redirectAborts(RewrittenUnit &Unit, bool IsAssertion, bool MayGiveUp,
+                    bool IncludesTraps) {
   CallRedirects &Redirects = Unit.Program.Redirects;
-  std::vector<SourceLocation> Calls;
+  llvm::SetVector<const Expr *> Uses;
+  llvm::DenseSet<const Expr *> Callees;
+  std::vector<const Expr *> Traps;
+  const auto Scan = [&](const Stmt *S) {
+    if (const auto *Call = dyn_cast<CallExpr>(S)) {
+      Callees.insert(Call->getCallee()->IgnoreParenImpCasts());
+      if (Call->getBuiltinCallee() == Builtin::BI__builtin_trap &&
+          IncludesTraps)
+        Uses.insert(Call->getCallee()->IgnoreParenImpCasts());
+      else if (Call->getBuiltinCallee() == Builtin::BI__builtin_trap)
+        Traps.push_back(Call);
+    }
+    const auto *Name = dyn_cast<DeclRefExpr>(S);
+    const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+    if (F && !F->hasBody() && !F->getNumParams() && has(*F, Trait::RaisesAbort))
+      Uses.insert(Name);
+  };
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
+    if (const auto *V = dyn_cast<VarDecl>(D))
+      forEachIn(V->getInit(), Scan);
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->getIdentifier())
       continue;
@@ -36,17 +50,26 @@ void redirectAborts(RewrittenUnit &Unit, bool IsAssertion, bool MayGiveUp) {
       return;
     if (F->doesThisDeclarationHaveABody() && !isVerifierIntrinsic(*F) &&
         !has(F->getName(), Trait::Assumes))
-      forEachIn(F->getBody(), [&](const Stmt *S) {
-        if (const auto *Call = dyn_cast<CallExpr>(S); Call && callsAbort(*Call))
-          Calls.push_back(
-              Call->getCallee()->IgnoreParenImpCasts()->getBeginLoc());
-      });
+      forEachIn(F->getBody(), Scan);
   }
-  for (const SourceLocation At : Calls) {
+  if (MayGiveUp && !Traps.empty()) {
+    Unit.Before += "extern void __model_gives_up(void);\n";
+    for (const Expr *Trap : Traps)
+      Unit.replace(*Trap,
+                   c::quote("(__model_gives_up(), $0)", Unit.tokensOf(*Trap)));
+  }
+  llvm::StringSet<> Defined;
+  for (const Expr *Use : Uses) {
+    const SourceLocation At = Use->getBeginLoc();
     const PresumedLoc Place =
         Unit.Context.getSourceManager().getPresumedLoc(At);
+    // Pointers to abort() must stay equal.
     const std::string Name =
-        "__model_abort_" + std::to_string(Redirects.size() + 1);
+        "__model_abort_" +
+        std::to_string(Callees.count(Use) ? Redirects.size() + 1 : 0);
+    Redirects.emplace_back(At, Name);
+    if (!Defined.insert(Name).second)
+      continue;
     const Code File = c::literal(Place.getFilename());
     Unit.Before +=
         c::statements(
@@ -66,7 +89,6 @@ void redirectAborts(RewrittenUnit &Unit, bool IsAssertion, bool MayGiveUp) {
                 : Code("extern __attribute__((noreturn)) void abort(void); "
                        "abort();"))
             .str();
-    Redirects.emplace_back(At, Name);
   }
 }
 

@@ -17,6 +17,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
+constexpr char MarkFailure[] =
+    "extern void __model_runs_out(void); __model_runs_out();";
+
 /// A reference to an allocator, and the types of its arguments.
 struct AllocatorUse {
   const DeclRefExpr *Name;
@@ -224,6 +227,23 @@ bool holdsForNull(const Expr *Condition, ASTContext &Context) {
          (IsNull(B->getLHS()) || IsNull(B->getRHS()));
 }
 
+/// Returns true if \p Condition compares two variable numbers, as `used <= size` does.
+bool statesInvariant(const Expr *Condition, const ASTContext &Context) {
+  const auto *B = dyn_cast<BinaryOperator>(Condition->IgnoreParenCasts());
+  const auto IsVariable = [&](const Expr *E) {
+    return E->getType()->isArithmeticType() && !E->isEvaluatable(Context) &&
+           !containsNode<CallExpr>(E);
+  };
+  return B && B->isComparisonOp() && IsVariable(B->getLHS()) &&
+         IsVariable(B->getRHS());
+}
+
+bool failsAssertion(const Stmt *S) {
+  const auto *Call = dyn_cast_or_null<CallExpr>(S);
+  return Call && Call->getDirectCallee() &&
+         has(*Call->getDirectCallee(), Trait::FailsAssertion);
+}
+
 /// Finds the ways out in one function.
 struct WayOutFinder {
   ASTContext &Context;
@@ -242,10 +262,15 @@ struct WayOutFinder {
     if (!S)
       return;
     const auto *If = dyn_cast<IfStmt>(S);
+    const Expr *Tested = isa<IfStmt, ConditionalOperator>(S)
+                             ? controllingExpression(S)
+                             : nullptr;
     for (const Stmt *Child : S->children())
-      visit(Child,
-            If ? Child == If->getThen() && holdsForNull(If->getCond(), Context)
-               : IsAfterNullTest);
+      if (!(Tested && failsAssertion(Child) &&
+            statesInvariant(Tested, Context)))
+        visit(Child, If ? Child == If->getThen() &&
+                              holdsForNull(If->getCond(), Context)
+                        : IsAfterNullTest);
     if (const auto *Return = dyn_cast<ReturnStmt>(S); Return && ExcusesReturn)
       pass(Return->getRetValue(), IsAfterNullTest);
     const auto *Call = dyn_cast<CallExpr>(S);
@@ -315,9 +340,33 @@ void injectAllocationFailures(RewrittenUnit &Unit,
       Uses.insert({S, Use});
     }
   });
-  emitFailingWrappers(
-      Unit, llvm::to_vector<8>(llvm::make_second_range(Uses)),
-      "extern void __model_runs_out(void); __model_runs_out();");
+  emitFailingWrappers(Unit, llvm::to_vector<8>(llvm::make_second_range(Uses)),
+                      MarkFailure);
+}
+
+void injectThreadFailures(RewrittenUnit &Unit) {
+  std::vector<const CallExpr *> Calls;
+  forEachVisited(Unit.Context.getTranslationUnitDecl(), [&](const Stmt *S) {
+    const auto *Call = dyn_cast<CallExpr>(S);
+    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    if (F && !F->hasBody() && has(*F, Trait::CreatesPthread))
+      Calls.push_back(Call);
+  });
+  if (Calls.empty())
+    return;
+  Unit.addHelper("=" + Calls[0]->getDirectCallee()->getName() + "()", "fails",
+                 {{"FAILS", "__model_fails_thread"},
+                  {"ERRNO", ""},
+                  {"MARK", MarkFailure}});
+  for (const CallExpr *Call : llvm::reverse(Calls)) {
+    Codes Failure;
+    for (const Expr *Argument : Call->arguments())
+      if (Argument->HasSideEffects(Unit.Context))
+        Failure.push_back(c::quote("(void)($0)", Unit.tokensOf(*Argument)));
+    Failure.push_back("11"); // EAGAIN
+    Unit.replace(*Call, c::quote("(__model_fails_thread() ? ($0) : $1)",
+                                 c::list(Failure, ", "), Unit.tokensOf(*Call)));
+  }
 }
 
 bool hasExitHandlers(const ASTContext &Context) {

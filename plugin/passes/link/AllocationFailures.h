@@ -3,14 +3,16 @@
 //
 // An allocation is redirected to a wrapper that fails nondeterministically. That
 // makes the failure an input of the program, which every engine can choose and a
-// replay can repeat.
+// replay can repeat. The creation of a thread fails in the same way, but its call stays
+// in place, because the analyses of threads need to see the start routine.
 //
 // A program may answer a failed allocation by ending. That is no fault, and neither
 // is what it does not free on the way. Each way out therefore first calls a model,
 // which discards the execution if an allocation has failed in it. Every fault before
 // that call still counts. The ways out are:
 //
-//   - abort() (Aborts.cpp) and a failed assertion;
+//   - abort(), a trap (Aborts.cpp) and a failed assertion, unless that compares two
+//     variable numbers, and so states an invariant instead of testing a result;
 //   - exit() or a return from main(), if the status is not zero, or if the nearest
 //     enclosing `if` tests whether a pointer is null.
 //
@@ -38,6 +40,9 @@ void injectReallocFailures(RewrittenUnit &Unit);
 /// functions for which \p GetsBody returns true because they have a model.
 void injectAllocationFailures(
     RewrittenUnit &Unit, llvm::function_ref<bool(llvm::StringRef)> GetsBody);
+
+/// Lets each direct call that creates a thread fail, like an allocation.
+void injectThreadFailures(RewrittenUnit &Unit);
 
 /// The models that note a failed allocation, and that discard the execution after
 /// one (utils/models/allocation.c).

@@ -29,6 +29,7 @@ constexpr struct {
     {"__MODEL_HAS_ONE_THREAD", {"pthread_create", "thrd_create"}},
     {"__MODEL_HAS_NO_HANDLERS", {"signal", "sigaction", "sigset"}},
     {"__MODEL_HAS_NO_VARIABLES", {"setenv", "putenv", "getenv"}},
+    {"__MODEL_HAS_NO_ERROR_HOOK", {"error_print_progname"}},
     {"__MODEL_HAS_NO_ZONE", {"tzname", "__tzname"}},
     {"__MODEL_ASKS_FOR_NO_ERROR", {"ferror", "ferror_unlocked"}},
     {"__MODEL_IGNORES_ERRNO", {"__errno_location", "__errno", "errno"}},
@@ -105,8 +106,7 @@ bool readsOnlyFirstArguments(ASTContext &Context) {
 }
 
 /// Whether the program reads beyond the first member of a group or the first
-/// address of a host, or reads any alias of a host, service, protocol or
-/// network.
+/// address of a host, or reads any alias of a host.
 bool readsLists(ASTContext &Context) {
   const auto Reads = [&](int64_t Count, ArrayRef<StringRef> Members) {
     const auto IsList = [&](const Expr &E) {
@@ -116,8 +116,7 @@ bool readsLists(ASTContext &Context) {
     };
     return !readsOnlyFirstElements(Context, Count, IsList);
   };
-  return Reads(1, {"gr_mem", "h_addr_list"}) ||
-         Reads(0, {"h_aliases", "s_aliases", "p_aliases", "n_aliases"});
+  return Reads(1, {"gr_mem", "h_addr_list"}) || Reads(0, {"h_aliases"});
 }
 
 /// Counts the statements and expressions in \p Code that satisfy \p Is.

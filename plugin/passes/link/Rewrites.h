@@ -57,10 +57,11 @@ struct RewrittenUnit {
 /// reports. Each calls its own helper, under the line marker `<models>/=NAME`
 /// (UninitializedInputs.cpp).
 void initializeWithInputs(RewrittenUnit &Unit);
-/// Redirects the calls of abort() to wrappers (Aborts.cpp). A wrapper fails an
+/// Redirects the uses of abort() to wrappers (Aborts.cpp). A wrapper fails an
 /// assertion only if \p IsAssertion. If \p MayGiveUp, it is also a way out
-/// (AllocationFailures.h).
-void redirectAborts(RewrittenUnit &Unit, bool IsAssertion, bool MayGiveUp);
+/// (AllocationFailures.h). With \p IncludesTraps, __builtin_trap() counts as abort().
+void redirectAborts(RewrittenUnit &Unit, bool IsAssertion, bool MayGiveUp,
+                    bool IncludesTraps);
 /// Redirects each call of a `__builtin_` alias to the library function, which
 /// is declared if necessary (BuiltinAliases.cpp).
 void redirectBuiltinAliases(RewrittenUnit &Unit);

@@ -69,6 +69,8 @@ public:
   std::vector<std::pair<const Expr *, const Expr *>> Escaped;
   /// The library's pointer arguments that name no member.
   std::vector<const Expr *> Arguments;
+  /// The other pointers that the program itself indexes or advances.
+  std::vector<const Expr *> Moved;
 
 private:
   static QualType pointeeOf(const Expr *Pointer) {
@@ -84,6 +86,12 @@ private:
     return Array && Used.insert(Array).second ? Array : nullptr;
   }
 
+  void addMoved(const Expr *Pointer) {
+    if (Pointer->getType()->isPointerType() && !getDecayedArray(Pointer) &&
+        !boundingMemberOf(Pointer, Context).Array)
+      Moved.push_back(Pointer);
+  }
+
   /// Parents must be visited before their children.
   void visit(const Expr *E) {
     if (const Expr *Array = consume(E))
@@ -97,16 +105,21 @@ private:
         else if (Argument->getType()->isPointerType())
           Arguments.push_back(Argument);
     } else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E)) {
-      consume(Element->getBase());
+      if (!consume(Element->getBase()))
+        addMoved(Element->getBase());
     } else if (const auto *B = dyn_cast<BinaryOperator>(E);
                B && (B->isComparisonOp() || B->isAdditiveOp())) {
-      consume(B->getLHS());
+      if (!consume(B->getLHS()) && B->isAdditiveOp() &&
+          B->getType()->isPointerType())
+        addMoved(B->getLHS());
       consume(B->getRHS());
       if (B->isComparisonOp())
         Discarded.insert(B->getLHS()->IgnoreParenCasts());
     } else if (const auto *U = dyn_cast<UnaryOperator>(E);
                U && U->getOpcode() == UO_LNot) {
       Discarded.insert(U->getSubExpr()->IgnoreParenCasts());
+    } else if (isa<UnaryOperator, CompoundAssignOperator>(E) && targetOf(E)) {
+      addMoved(targetOf(E));
     } else {
       consume(selectionOf(E).Pointer);
     }
@@ -137,6 +150,16 @@ private:
   MeasuredMembers Used;
   llvm::DenseSet<const Stmt *> Discarded; ///< Their values are at most tested.
 };
+
+bool mayPointInto(PointsTo &Pointers, const Expr &Pointer,
+                  const PointsTo::Objects &Owners) {
+  if (!Pointer.isLValue())
+    return Pointers.targets(&Pointer).intersects(Owners);
+  PointsTo::Objects Reached;
+  for (const PointsTo::Object Place : Pointers.places(&Pointer))
+    Reached |= Pointers.held(Place);
+  return Reached.intersects(Owners);
+}
 
 } // namespace
 
@@ -195,6 +218,17 @@ const Expr *findUnboundedArgument(UnitCFAs &Unit,
         Reached.set(Target);
     if (Reached.intersects(Owners))
       return Argument;
+  }
+  for (const Expr *Pointer : Uses.Moved) {
+    const QualType To = Pointer->getType()->getPointeeType();
+    const auto HasSuchElements = [&](const auto &Each) {
+      return To->isCharType() ||
+             Unit.Context.hasSameUnqualifiedType(
+                 To, Each.first->getType()->getPointeeType());
+    };
+    if (llvm::any_of(Uses.Escaped, HasSuchElements) &&
+        (!Pointers || mayPointInto(*Pointers, *Pointer, Owners)))
+      return Pointer;
   }
   return nullptr;
 }

@@ -5,7 +5,7 @@
 // that with ROOM, for the functions that it knows, and only if the argument itself
 // names the member. This analysis over-approximates the other calls: those with an
 // argument that no ROOM measures, and those that may get such a pointer through a
-// variable, a parameter or memory.
+// variable, a parameter or memory. The same goes for a pointer that the program itself advances.
 //
 // For the latter it uses points-to sets, which do not tell the members of an object
 // apart. Without them, every pointer that could lie in a member is suspect.
@@ -26,7 +26,7 @@ using MeasuredMembers = llvm::DenseSet<const clang::Expr *>;
 void addMeasuredMembers(const Site &S, clang::ASTContext &Context,
                         MeasuredMembers &Measured);
 
-/// Returns an argument through which the library may leave an array member unnoticed, or
+/// Returns a pointer that may leave an array member unnoticed, or
 /// null.
 const clang::Expr *findUnboundedArgument(UnitCFAs &Unit,
                                          const MeasuredMembers &Measured);

@@ -78,7 +78,9 @@ Answer readAnswer(StringRef Engine, const Session &S, const ProcessStatus &E,
 }
 
 CommandLineEngine::CommandLineEngine(const CommandLineTool &Tool)
-    : Engine(Tool.Name, Tool.Description), Tool(Tool) {}
+    : Engine(Tool.Name, Tool.Description), Tool(Tool) {
+  Caps.Components = Tool.Components;
+}
 
 std::string CommandLineEngine::locate() const {
   return findProgram({Tool.Executable}, Tool.Variable);

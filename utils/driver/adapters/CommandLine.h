@@ -42,6 +42,7 @@ struct CommandLineTool {
   const char *Arguments;
   /// Regular expressions for the output lines that report a proof and an alarm.
   const char *True, *False;
+  unsigned Components = 0; ///< A set of SharedComponent.
 };
 
 /// The adapter for a CommandLineTool.

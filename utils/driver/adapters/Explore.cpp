@@ -216,7 +216,7 @@ bool hasUncheckedLibraryCall(const Session &S) {
       findReachableExternals(S.file("program.o"));
   if (!Used)
     return consumeError(Used.takeError()), true;
-  return any_of(*Used, [](StringRef Name) {
+  return any_of(*Used, [&](StringRef Name) {
     return has(Name, Trait::TakesScanfFormat) ||
            is_contained(Library.getTraits(Name), Trait::DuplicatesString) ||
            is_contained(Library.getTraits(Name), Trait::IsDeterministic) ||

@@ -13,7 +13,7 @@ const Engine &twoLSEngine() {
   static const CommandLineEngine Instance(
       {"2ls", "template-based invariants", "2ls", "TRANSVER_2LS",
        "--{bits} --k-induction --competition-mode {file} {harness}",
-       "^VERIFICATION SUCCESSFUL", "^VERIFICATION FAILED"});
+       "^VERIFICATION SUCCESSFUL", "^VERIFICATION FAILED", UsesCBMC});
   return Instance;
 }
 

@@ -141,8 +141,8 @@ Answer runFramaC(StringRef Program, Session &S) {
     StringRef Log = S.log();
     // Require the explicit count of 0 alarms: missing output proves nothing.
     bool IsClean =
-        none_of(CallsBack,
-                [&](const char *Name) {
+        none_of(functionsOf(Trait::CallsBack),
+                [&](const std::string &Name) {
                   return Log.contains(
                       (Twine(UsesSpecification) + Name + "\n").str());
                 }) &&

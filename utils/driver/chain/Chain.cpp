@@ -613,6 +613,8 @@ int runChain(const Arguments &Args, ArrayRef<Link> Links) {
   V.Property = join(Names, "+");
   rejectVacuousProof(Source, P, Dir, V);
   addAssumptions(Source, P.T, V);
+  if (!Given.acceptsConditions())
+    V.rejectConditions();
   return reportResult(Given, P, Dir, V);
 }
 

@@ -31,9 +31,11 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-constexpr char NeedsFailedAllocation[] =
-    "it needs a failed allocation; --malloc never-fails excludes such "
-    "executions";
+std::string needsFailure(const reported::ProgramFacts &Facts) {
+  return std::string("it needs a failed allocation") +
+         (Facts.HasThreads ? " or thread creation" : "") +
+         "; --malloc never-fails excludes such executions";
+}
 
 /// The program of a query, and its files.
 struct QueryProgram {
@@ -65,10 +67,15 @@ CheckOptions withFailingAllocations(CheckOptions Options) {
 }
 
 /// Reports that \p G is proved only for the executions in which allocations succeed.
-void markConditional(Goal &G) {
+void markConditional(Goal &G, const reported::ProgramFacts &Facts) {
   G.V.S = IsUnknown;
   G.V.Reason = UnknownReason::Conditional;
-  G.V.Notes.insert(G.V.Notes.begin(), "holds if allocations succeed");
+  std::vector<std::string> Clauses = G.IfAllocationsSucceed->Conditions;
+  if (Facts.HasThreads)
+    Clauses.insert(Clauses.begin(), "threads can be created");
+  if (Facts.Allocates)
+    Clauses.insert(Clauses.begin(), "allocations succeed");
+  G.V.Notes.insert(G.V.Notes.begin(), "holds if " + join(Clauses, "; and if "));
   G.V.NextStep =
       "a fault may need a failed allocation; try a larger --timelimit or one "
       "--property, or accept the condition with --malloc never-fails";
@@ -252,8 +259,15 @@ void Checker::record(const QueryProgram &Query, bool IsFailing, Verdict Whole,
   const auto &[P, Dir] = Query;
   if (IsFailing && Whole.S == IsFalse) {
     // An engine's own failures cannot be replayed, and it would blame a program for giving up.
-    if (P.T.Options.FailuresAreInputs && Whole.Confirmed)
-      Whole.Notes.push_back(NeedsFailedAllocation);
+    // So would the models, if handlers follow the exit.
+    if (P.T.Options.FailuresAreInputs && Whole.Confirmed &&
+        P.T.Facts.HasExitHandlers &&
+        Whole.violatedAutomaton() == automatonForFault("leaked", P))
+      Whole.setUnknown(UnknownReason::Undecided,
+                       "a block is lost after a failed allocation, perhaps "
+                       "only on the way out");
+    else if (P.T.Options.FailuresAreInputs && Whole.Confirmed)
+      Whole.Notes.push_back(needsFailure(P.T.Facts));
     else
       Whole.setUnknown(
           UnknownReason::Undecided,
@@ -531,7 +545,7 @@ void Checker::annotate(const BugSearchSummary &Search) {
       I.V.Assumes.push_back("for executions without an earlier violation of " +
                             join(violated(), " or "));
     if (!I.IsDone && I.IfAllocationsSucceed)
-      markConditional(I);
+      markConditional(I, First->P.T.Facts);
     if (I.IsDone || I.V.S == IsError || I.IfAllocationsSucceed)
       continue;
     I.V.Tested += Search.Tested;
@@ -631,6 +645,8 @@ int Checker::run(TargetResult &Target) {
   if (const int Status = decideGoals())
     return Status;
   for (Goal &G : Goals) {
+    if (!Request.acceptsConditions())
+      G.V.rejectConditions();
     withdrawIfBuildDiffers(Request, G.V);
     // Of the default properties, only the violated ones are more than a line in
     // the summary. Witnesses and pages are not subject to the time limit.

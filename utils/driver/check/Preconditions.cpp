@@ -25,6 +25,7 @@
 #include "driver/support/Files.h"
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
+#include "shared/ModelLimits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -248,12 +249,22 @@ private:
   Replay Again{Runs};
 };
 
-/// Appends to \p PluginArgs what the source says of the calls of the entry function. Returns the
-/// candidate preconditions that a proof may assume, or std::nullopt if it may assume any.
-std::optional<std::vector<std::string>>
-readConventions(const CheckRequest &Request,
-                std::vector<std::string> &PluginArgs) {
-  std::optional<std::vector<std::string>> Admissible(std::in_place);
+/// The preconditions that callers of the entry function keep by convention.
+struct Conventions {
+  std::vector<std::string> Admissible;
+  bool IsPublic = true;
+
+  bool admits(const std::string &Condition) const {
+    const StringRef Rest = StringRef(Condition).drop_while(isDigit);
+    return is_contained(Admissible, Condition) ||
+           is_contained(Admissible, "*" + Rest.str());
+  }
+};
+
+/// Appends to \p PluginArgs what the source says of the calls of the entry function.
+Conventions readConventions(const CheckRequest &Request,
+                            std::vector<std::string> &PluginArgs) {
+  Conventions Found;
   for (const std::string &File : Request.Files) {
     std::deque<ListedUnit> Units;
     if (!listUnits(forOneFile(Request, File), 1, /*Complains=*/false, Units) ||
@@ -266,14 +277,15 @@ readConventions(const CheckRequest &Request,
     const json::Object *F = Units[0].function(Request.Entry);
     if (!F)
       continue;
-    Admissible.reset();
-    if (const json::Object *Conventions = F->getObject("conventions")) {
-      Admissible = textsOf(*Conventions, "admissible");
-      for (const std::string &Name : textsOf(*Conventions, "bounded"))
+    const json::Object *Public = F->getObject("conventions");
+    Found = {textsOf(Public ? *Public : *F->getObject("privateConventions"),
+                     "admissible"),
+             Public != nullptr};
+    if (Public)
+      for (const std::string &Name : textsOf(*Public, "bounded"))
         PluginArgs.push_back("bounded=" + Name);
-    }
   }
-  return Request.AllowsAnyPrecondition ? std::nullopt : Admissible;
+  return Found;
 }
 
 /// Repeats one query on a function, refining its preconditions.
@@ -285,10 +297,10 @@ public:
   PreconditionSearch(const ProgramOptions &Source, const CheckOptions &W,
                      Limits Within, const TemporaryDirectory &Dir,
                      InstrumentedProgram &P, Verdict &V,
-                     std::optional<std::vector<std::string>> Admissible)
+                     const Conventions *Admissible)
       : Quiet(Source.withoutWarnings()), W(W), Within(Within), Dir(Dir), P(P),
         V(V), PluginArgs(P.PluginArgs), Known(V.Preconditions),
-        Property(V.Property), Admissible(std::move(Admissible)) {}
+        Property(V.Property), Admissible(Admissible) {}
 
   int run(const ProgramOptions &Source);
 
@@ -304,9 +316,7 @@ private:
   }
   int open(const ProgramOptions &Source);
   bool admits(const std::string &Condition) const {
-    const StringRef Rest = StringRef(Condition).drop_while(isDigit);
-    return !Admissible || is_contained(*Admissible, Condition) ||
-           is_contained(*Admissible, "*" + Rest.str());
+    return !Admissible || Admissible->admits(Condition);
   }
   /// Returns the first current precondition that is not admissible, or null.
   const Precondition *findInadmissible() const {
@@ -335,8 +345,8 @@ private:
   const std::vector<std::string> PluginArgs;
   const std::vector<Precondition> Known;
   const std::string Property;
-  /// The conditions that a proof may assume; std::nullopt stands for all.
-  const std::optional<std::vector<std::string>> Admissible;
+  /// The conditions that a proof may assume; null stands for all.
+  const Conventions *const Admissible;
   std::vector<std::string> Before; ///< Files in Dir to keep between queries.
 
   InstrumentedProgram Plain; ///< The program without preconditions.
@@ -526,9 +536,15 @@ int checkQuery(const CheckRequest &Request, const CheckOptions &W,
       ProgramOptions(Request).within({Clock::time_point::max()});
   if (!Source.HasEntry)
     return runPortfolio(Source, W, Within, Dir, P, V);
-  const auto Admissible = readConventions(Request, P.PluginArgs);
-  const int Status =
-      PreconditionSearch(Source, W, Within, Dir, P, V, Admissible).run(Source);
+  const Conventions Usual = readConventions(Request, P.PluginArgs);
+  const bool AdmitsAll = Request.AllowsAnyPrecondition || !Usual.IsPublic;
+  const int Status = PreconditionSearch(Source, W, Within, Dir, P, V,
+                                        AdmitsAll ? nullptr : &Usual)
+                         .run(Source);
+  if (!Request.ChecksCallers || Usual.IsPublic)
+    for (Precondition &Each : V.Preconditions)
+      Each.IsUnchecked =
+          !Usual.admits(Each.Condition) || Each.Condition == NoAliasCondition;
   if (!Status || secondsLeft() > 0)
     return Status;
   V.S = IsUnknown;

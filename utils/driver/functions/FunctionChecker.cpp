@@ -141,6 +141,7 @@ TargetResult FunctionChecker::check(const CheckedFunction &F,
   if (auto Old = deserialize<CachedFunction>(readCache(Key).value_or(""));
       Old && IsKept &&
       (Old->Result.status() != IsUnknown ||
+       Old->Result.worst().isConditional() ||
        SecondsPerFunction <= Old->Seconds)) {
     if (Old->Layout == Layout &&
         (Request.Output.Test.empty() || Old->Result.status() != IsFalse))
@@ -162,6 +163,7 @@ TargetResult FunctionChecker::check(const CheckedFunction &F,
   Own.source() = {filesOfProgram(*F.Unit, F.Others, Dir),
                   F.Unit->Source.ClangFlags, Request.Clang, ""};
   Own.Entry = F.isMain() ? "" : F.Name;
+  Own.ChecksCallers = true;
   Own.Seconds = Seconds;
   if (!Own.Output.Test.empty())
     Own.Output.Test +=

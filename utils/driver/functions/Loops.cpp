@@ -11,6 +11,7 @@
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
+#include "shared/LibraryTable.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/Support/Path.h"
 
@@ -150,7 +151,7 @@ static PropertyResult resultOf(const CheckRequest &Request,
   }
   std::vector<std::string> Foreign;
   for (const std::string &Name : T.Undefined)
-    if (!Library.count(Name) || StringRef(Name).contains("pthread_"))
+    if (!Library.count(Name) || has(Name, Trait::IsInThreadLibrary))
       Foreign.push_back(Name + "()");
   if (T.CallsPointer)
     Foreign.push_back("callbacks");
@@ -162,8 +163,7 @@ static PropertyResult resultOf(const CheckRequest &Request,
     R.Assumes.push_back("assuming the conditions of its callees' loops, which "
                         "--list loops shows");
   if (!Foreign.empty())
-    R.Assumes.push_back("assuming that calls of " + abbreviateList(Foreign) +
-                        " return");
+    R.addCondition("calls of " + abbreviateList(Foreign) + " return");
   if (Request.IsStrict && !Foreign.empty()) {
     R.setUnknown(UnknownReason::Undecided,
                  "--strict does not accept a proof with this assumption: " +
@@ -176,6 +176,8 @@ static PropertyResult resultOf(const CheckRequest &Request,
   R.Notes.insert(R.Notes.end(), {LoopProofAssumption, R.proofNote()});
   if (Request.CrossChecks)
     R.setSecondProver("", Request.RequiresConfirmation);
+  if (!Request.acceptsConditions())
+    R.rejectConditions();
   return R;
 }
 
@@ -232,8 +234,9 @@ static bool analyzeLoops(const CheckRequest &Request,
         T.HasAssumingCallee || any_of(T.Loops, [](const LoopResult &L) {
           return L.isRanked() && L.Is != LoopResult::Proved;
         });
-    F->IsDone = IsOnlyEngine || (!T.Obstacle && !(Assumes && F->isMain()) &&
-                                 (T.Condition || F->status() == IsTrue));
+    F->IsDone = IsOnlyEngine ||
+                (!T.Obstacle && !(Assumes && F->isMain()) &&
+                 (F->ByLoops->isConditional() || F->status() == IsTrue));
   }
   return true;
 }

@@ -23,7 +23,8 @@ Search::Search(SketchOracle &Oracle)
   if (T.Property.OverflowMayDiverge && T.Property.ChecksTermination) {
     // Wrap-around preserves an equation. Bounds on its sides, which would
     // exclude an overflow, are often nonlinear.
-    AssumesWrapping = !T.Options.IsStrict && !Oracle.K.Places.empty() &&
+    AssumesWrapping = T.Facts.IsVerificationTask && !T.Options.IsStrict &&
+                      !Oracle.K.Places.empty() &&
                       all_of(Oracle.K.Places, testsOnlyEquations);
     With.Overflows = AssumesWrapping ? Overflow::Wraps : Overflow::Havocs;
   }

@@ -19,9 +19,9 @@ void withRealLibrary(std::vector<std::string> &PluginArgs) {
 }
 
 bool overlooksFailingAllocations(const CheckRequest &Request, const Task &T) {
-  return T.Facts.Allocates && T.Options.allocationsSucceed() &&
-         !Request.MallocMayFail.has_value() && !T.Facts.IsVerificationTask &&
-         !Request.Output.UsesCompetitionWords;
+  return (T.Facts.Allocates || T.Facts.HasThreads) &&
+         T.Options.allocationsSucceed() && !Request.MallocMayFail.has_value() &&
+         !T.Facts.IsVerificationTask && !Request.Output.UsesCompetitionWords;
 }
 
 void withFailingAllocations(std::vector<std::string> &PluginArgs) {
@@ -39,8 +39,8 @@ static std::string sizeText(uint64_t Bytes) {
   return std::to_string(Bytes) + (Bytes == 1 ? " byte" : " bytes");
 }
 
-std::string assumptionAbout(ArrayRef<std::string> Names) {
-  return "assuming that " + listOf(Names) +
+static std::string assumptionAbout(ArrayRef<std::string> Names) {
+  return listOf(Names) +
          (Names.size() == 1 ? " returns, frees" : " return, free") +
          " nothing that is still used, and " +
          (Names.size() == 1 ? "changes" : "change") +
@@ -53,13 +53,12 @@ static void addStubAssumptions(const ProgramOptions &Source,
                                const reported::LinkedCode &Linked, Verdict &V) {
   const std::vector<std::string> &Names = Linked.Stubs;
   if (!Names.empty())
-    V.Assumes.push_back(assumptionAbout(Names));
+    V.addCondition(assumptionAbout(Names));
   if (!Linked.PointerStubs.empty())
-    V.Assumes.push_back("assuming that each pointer from " +
-                        listOf(Linked.PointerStubs) +
-                        " is null, an argument of that call, or points to a "
-                        "new object of its type, and "
-                        "likewise for the pointers in that object");
+    V.addCondition("each pointer from " + listOf(Linked.PointerStubs) +
+                   " is null, an argument of that call, or points to a "
+                   "new object of its type, and "
+                   "likewise for the pointers in that object");
   if (V.S == IsTrue && !V.Assumes.empty())
     V.Notes.insert(V.Notes.begin(), V.Assumes.begin(), V.Assumes.end());
   if (Names.empty() || !Source.IsStrict)
@@ -77,20 +76,30 @@ void addAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
                     bool HasEngine) {
   for (const ModelAssumption &Each : ModelAssumptions) {
     if (!is_contained(T.Facts.ModelAssumptions, Each.Name) ||
-        (Each.HasContract && V.isDecidedFrom(InputKind::Source)))
+        (Each.About == ModelAssumption::MachineOrContract &&
+         V.isDecidedFrom(InputKind::Source)) ||
+        (Each.About == ModelAssumption::ProgramInEngines && !HasEngine))
       continue;
     std::string Text = Each.Description.str();
     if (const size_t At = Text.find("{}"); At != std::string::npos)
       Text.replace(At, 2, sizeText(T.Options.InputSize));
-    V.Assumes.push_back(std::move(Text));
+    if (Each.About >= ModelAssumption::Program)
+      V.addCondition(Text);
+    else
+      V.Assumes.push_back(std::move(Text));
   }
   if (isBareMetal(targetOfFlags(T.Flags)))
     V.Assumes.push_back(BareMetalAssumption);
-  if (HasEngine && T.Facts.HasThreads)
+  // An engine that lets allocations fail by itself still creates every thread.
+  if (HasEngine && T.Facts.HasThreads && T.Options.MallocMayFail)
+    V.addCondition("threads can be created");
+  if (HasEngine && T.Facts.HasThreads && T.Options.allocationsSucceed())
     V.Assumes.push_back("for executions in which thread creation succeeds");
   if (T.Facts.Allocates && T.Options.allocationsSucceed())
     V.Assumes.push_back("for executions in which allocations succeed");
   addStubAssumptions(Source, T.Linked, V);
+  if (T.Facts.IsVerificationTask)
+    V.Conditions.clear();
 }
 
 void rejectIncompleteProof(const reported::LinkedCode &Linked, Verdict &V) {

@@ -23,7 +23,8 @@ void withRealLibrary(std::vector<std::string> &PluginArgs);
 /// Adds to \p V the assumptions on which a proof for \p T rests: those of
 /// library models, and those of stubs for undefined functions. With --strict,
 /// a proof that uses a stub becomes `unknown`. \p HasEngine is true if an engine
-/// explored the executions, which assumes that thread creation succeeds.
+/// explored the executions. Assumptions about the program become conditions, except in
+/// a verification task.
 void addAssumptions(const ProgramOptions &Source, const struct Task &T,
                     struct Verdict &V, bool HasEngine = true);
 
@@ -32,15 +33,12 @@ void addAssumptions(const ProgramOptions &Source, const struct Task &T,
 void rejectIncompleteProof(const reported::LinkedCode &Linked,
                            struct Verdict &V);
 
-/// Returns true if a proof for \p T assumes that allocations succeed, although neither
+/// Returns true if a proof for \p T assumes that memory and threads can be allocated, although neither
 /// \p Request nor the conventions of verification tasks allow that.
 bool overlooksFailingAllocations(const CheckRequest &Request, const Task &T);
 
-/// Changes the options for library models, if any, so that every allocation may fail.
+/// Changes the options for library models, if any, so that each such allocation may fail.
 void withFailingAllocations(std::vector<std::string> &PluginArgs);
-
-/// Describes what a proof assumes about the undefined functions \p Names.
-std::string assumptionAbout(llvm::ArrayRef<std::string> Names);
 
 } // namespace transver
 

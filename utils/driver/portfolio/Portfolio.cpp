@@ -485,6 +485,8 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
   if (P.T.Property.ChecksTermination)
     append_range(V.Notes, terminationNotes(P.Report));
   addAssumptions(Source, P.T, V, /*HasEngine=*/false);
+  if (followsFromTypes(P.Report))
+    V.Conditions.clear();
   return 0;
 }
 

@@ -6,6 +6,7 @@
 #include "driver/portfolio/Models.h"
 #include "driver/project/SameProgram.h"
 #include "driver/support/Limits.h"
+#include "shared/ModelLimits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -193,7 +194,7 @@ Verdict verdictOn(const std::string &Property, const Verdict &Whole,
     V.Engine = By ? By->name().str() : "";
     V.Proofs = Whole.Proofs;
     V.Notes = {V.proofNote()};
-    addAssumptions(Source, P.T, V);
+    addAssumptions(Source, P.T, V, /*HasEngine=*/By != nullptr);
   } else {
     V = Whole;
     V.S = IsUnknown;
@@ -207,6 +208,10 @@ Verdict verdictOn(const std::string &Property, const Verdict &Whole,
   V.Sites = collectCheckSites(P, Property);
   // They may succeed on this property alone.
   V.GaveUp.clear();
+  if (followsFromTypes(P.Report, Property))
+    V.Conditions.clear();
+  if (Property != automatonForFault("leaked", P))
+    V.removeCondition(SharedBlocks.Description);
   return V;
 }
 

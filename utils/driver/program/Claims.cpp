@@ -63,17 +63,29 @@ bool hasNothingWoven(const reported::Report &Report, StringRef Name) {
          });
 }
 
+/// Returns true if the automata \p Name declare \p Declaration, and no value analysis has discharged a check.
+static bool needsNoAnalysis(const reported::Report &Report, StringRef Name,
+                            StringRef Declaration) {
+  // An operation that holds has a reason only if the value analysis has shown that.
+  return all_of(automataCalled(Report, Name),
+                [&](const reported::Automaton &A) {
+                  return is_contained(A.Native, Declaration) &&
+                         is_contained(A.Native, "static own-code") &&
+                         all_of(A.Operations, [](const reported::Operation &O) {
+                           return O.Reason.empty();
+                         });
+                });
+}
+
+bool followsFromTypes(const reported::Report &Report, StringRef Name) {
+  return hasNothingWoven(Report, Name) &&
+         needsNoAnalysis(Report, Name, "static own-code");
+}
+
 bool holdsTrivially(const reported::Report &Report, StringRef Name) {
-  // Unsupported code may falsify what the value analysis infers, but not what follows from types and constants. An operation that holds has a reason only in the first case.
+  // Unsupported code may falsify what the value analysis infers, but not what follows from types and constants.
   const auto IsUnaffected = [&](StringRef Declaration) {
-    return all_of(
-        automataCalled(Report, Name), [&](const reported::Automaton &A) {
-          return is_contained(A.Native, Declaration) &&
-                 is_contained(A.Native, "static own-code") &&
-                 all_of(A.Operations, [](const reported::Operation &O) {
-                   return O.Reason.empty();
-                 });
-        });
+    return needsNoAnalysis(Report, Name, Declaration);
   };
   const bool HasAssembly = Report.Program && Report.Program->HasAssembly;
   return hasNothingWoven(Report, Name) &&

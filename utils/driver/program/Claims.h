@@ -42,6 +42,10 @@ bool hasNothingWoven(const reported::Report &Report, llvm::StringRef Name = "");
 /// instrumentation is sound, and neither a model limit nor assembly can affect it.
 bool holdsTrivially(const reported::Report &Report, llvm::StringRef Name = "");
 
+/// Returns true if types and constants exclude a violation, whatever other code does.
+bool followsFromTypes(const reported::Report &Report,
+                      llvm::StringRef Name = "");
+
 /// Reads a report. On error, sets \p Reason and returns a report with Version 0.
 reported::Report readReport(llvm::StringRef Path,
                             std::string *Reason = nullptr);

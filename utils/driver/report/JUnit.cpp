@@ -65,6 +65,12 @@ std::string asJUnit(const CheckRequest &Request, ArrayRef<TargetResult> All) {
                   "\n",
                   Suite, Cases.size(), Count[IsFalse], Count[IsError],
                   Count[IsUnknown], Seconds);
+    if (const size_t Conditional = count_if(
+            Cases, [](const PropertyResult *R) { return R->isConditional(); }))
+      OS << formatv(
+          R"(<properties><property name="conditional" value="{0}"/></properties>)"
+          "\n",
+          Conditional);
     for (const PropertyResult *R : Cases)
       printTestCase(Request, Suite, *R, OS);
     OS << "</testsuite>\n";

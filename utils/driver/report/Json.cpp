@@ -94,6 +94,8 @@ static void addViolations(const PropertyResult &R, json::Object &To) {
 
 static void addDetails(const PropertyResult &R, bool IsForPage,
                        json::Object &To) {
+  if (R.isConditional())
+    To["conditional"] = true;
   for (const ResultDetail &D : R.details()) {
     To[D.Key] = utf8(D.Text);
     // A page shows the reproducer at the line of the violation.

@@ -162,6 +162,8 @@ json::Object asRow(const ListedLoop &Listed) {
                                                          : outcomeOf(L);
   json::Object Site = asJSON(L.Where, describeLoop(L)), Row = Site;
   Site["status"] = Row["verdict"] = Verdict;
+  if (L.Is == LoopResult::HoldsIf)
+    Row["conditional"] = true;
   Row["function"] = utf8(Listed.Function->Name);
   Row["what"] = utf8(describeLoop(L));
   if (L.Is == LoopResult::Unknown) {

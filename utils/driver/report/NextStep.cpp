@@ -73,6 +73,8 @@ std::string suggestNextStep(const TargetResult &F) {
     return F.worst().NextStep;
   if (F.isUnknownFor(UnknownReason::NotChecked))
     return "run the command again to continue, or with a larger --timelimit";
+  if (F.isUnknownFor(UnknownReason::Conditional))
+    return CheckTheCondition;
   if (F.isUnknownFor(UnknownReason::CandidateBug))
     return "state the precondition of " + F.Name +
            "() with '// transver: requires CONDITION', or fix it if it should "

@@ -306,10 +306,11 @@ std::string asSARIF(const CheckRequest &Request, ArrayRef<TargetResult> All,
       if (R.S != IsFalse)
         Others.push_back(json::Object{
             {"level", R.S == IsError ? "error" : "note"},
-            {"message",
-             message(Subject + R.Property +
-                     (R.S == IsTrue ? " is proved: " : " is unknown: ") +
-                     join(R.noteTexts(), "; "))},
+            {"message", message(Subject + R.Property +
+                                (R.S == IsTrue       ? " is proved: "
+                                 : R.isConditional() ? " "
+                                                     : " is unknown: ") +
+                                join(R.noteTexts(), "; "))},
             {"properties", propertyBag(R)},
             {"associatedRule",
              json::Object{{"index", Known.indexOf(R.Property)}}}});

@@ -140,7 +140,10 @@ void printSummary(const CheckRequest &Request, const TargetResult &Target) {
   for (const auto &[Label, Row] : Rows) {
     const Status S = Row.status();
     outs() << left_justify(Label, Width)
-           << styled(outs(), styleOf(S), nameOf(S) + (S == IsTrue ? "" : ": "))
+           << styled(outs(), styleOf(S),
+                     Row.worst().isConditional()
+                         ? ""
+                         : nameOf(S).str() + (S == IsTrue ? "" : ": "))
            << (S == IsTrue && Row.worst().SecondProver
                    ? " " + Row.worst().provers()
                    : escapeLocations(Row.worst().summary().str()))
@@ -150,6 +153,11 @@ void printSummary(const CheckRequest &Request, const TargetResult &Target) {
   }
   for (const std::string &Each : Target.assumptions())
     outs() << Each << '\n';
+  std::set<unsigned> Ignored;
+  for (const PropertyResult &R : Target.Properties)
+    Ignored.insert(R.IgnoredLines.begin(), R.IgnoredLines.end());
+  if (!Ignored.empty())
+    outs() << ignoredText(Ignored.size()) << '\n';
   if (!describeExcluded(Request).empty())
     outs() << "not checked: " << describeExcluded(Request) << '\n';
   if (Request.hasEntry() && Target.status() == IsTrue)
@@ -297,7 +305,7 @@ void FunctionPrinter::printAll(const CheckRequest &Request,
                                ArrayRef<TargetResult> All) {
   printLoopsOf(Request, All);
   std::map<Status, size_t> Count;
-  size_t Ignored = 0, Tested = 0;
+  size_t Ignored = 0, Tested = 0, HoldsIf = 0;
   bool IsBareMetal = false, IsConditional = false;
   for (const TargetResult &F : All) {
     // printLibraryBug() has shown the violations that have a stack.
@@ -306,9 +314,10 @@ void FunctionPrinter::printAll(const CheckRequest &Request,
       print(F);
     IsConditional |= F.status() == IsTrue &&
                      !(F.preconditions().empty() && F.assumptions().empty());
-    ++Count[F.status()];
+    ++(F.worst().isConditional() ? HoldsIf : Count[F.status()]);
     Ignored += F.Ignored.size();
-    Tested += F.status() == IsUnknown && F.CoveredPercent > 0u;
+    Tested += F.status() == IsUnknown && !F.worst().isConditional() &&
+              F.CoveredPercent > 0u;
     IsBareMetal |= is_contained(F.assumptions(), BareMetalAssumption);
   }
   printRemainingWork(All, Request.Output.ListsFunctions && !HasLoops);
@@ -322,8 +331,8 @@ void FunctionPrinter::printAll(const CheckRequest &Request,
   if (IsBareMetal)
     outs() << BareMetalAssumption << '\n';
   outs() << countOf(All.size(), "function") << ": " << Count[IsTrue]
-         << " proved, " << Count[IsFalse] << " violated, " << Count[IsUnknown]
-         << " unknown";
+         << " proved, " << (HoldsIf ? utostr(HoldsIf) + " conditional, " : "")
+         << Count[IsFalse] << " violated, " << Count[IsUnknown] << " unknown";
   if (Count[IsUnknown] && All[0].CoveredPercent)
     outs() << " (" << Tested << " tested, " << Count[IsUnknown] - Tested
            << " never reached)";

@@ -3,7 +3,9 @@
 const kindOf = result => STATUSES.includes(result.verdict) ? result.verdict : "unknown";
 const count = kind => data.results.filter(r => kindOf(r) === kind).length;
 const violated = count("violated"), open = count("unknown"), hasProperties = data.results.some(r => r.property);
-byId("verdict").textContent = `${violated} violated, ${open} unknown, ${count("proved")} proved`;
+const conditional = data.results.filter(r => r.conditional && kindOf(r) === "unknown").length;
+byId("verdict").textContent =
+    `${violated} violated, ${open - conditional} unknown, ${conditional ? conditional + " conditional, " : ""}${count("proved")} proved`;
 byId("verdict").className = violated ? "violated" : open ? "unknown" : "proved";
 byId("subject").textContent = data.files.join(" ");
 document.title = `${violated ? violated + " violated" : open ? open + " unknown" : "proved"} – ${data.files.join(" ")}`;

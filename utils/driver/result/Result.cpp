@@ -33,6 +33,35 @@ std::vector<ResultDetail> PropertyResult::details() const {
   return All;
 }
 
+static std::string asAssumption(StringRef Clause) {
+  return ("assuming that " + Clause).str();
+}
+
+void PropertyResult::addCondition(StringRef Clause) {
+  Conditions.push_back(Clause.str());
+  Assumes.push_back(asAssumption(Clause));
+}
+
+void PropertyResult::removeCondition(StringRef Clause) {
+  erase_if(Conditions, [&](StringRef Each) { return Each == Clause; });
+  erase_if(Assumes,
+           [&](StringRef Each) { return Each == asAssumption(Clause); });
+}
+
+void PropertyResult::rejectConditions() {
+  std::vector<std::string> Clauses = Conditions;
+  for (const Precondition &Each : Preconditions)
+    if (Each.IsUnchecked)
+      Clauses.push_back("its callers ensure: " + Each.Condition);
+  if (S != IsTrue || Clauses.empty())
+    return;
+  std::vector<Precondition> Needed = std::move(Preconditions);
+  setUnknown(UnknownReason::Conditional,
+             "holds if " + join(Clauses, "; and if "));
+  Preconditions = std::move(Needed);
+  NextStep = CheckTheCondition;
+}
+
 Remark PropertyResult::summary() const {
   if (S != IsFalse)
     return S == IsTrue || Notes.empty() ? Remark() : Notes[0].by("");

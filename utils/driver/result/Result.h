@@ -53,7 +53,9 @@ struct Precondition {
   std::string Condition;
   Remark Else;           ///< The violation that the condition prevents.
   std::string Automaton; ///< The automaton that reports that violation.
-  TRANSVER_FIELDS(Condition, Else, Automaton)
+  /// It is more than a proof may assume of callers that nobody checks.
+  bool IsUnchecked = false;
+  TRANSVER_FIELDS(Condition, Else, Automaton, IsUnchecked)
 };
 
 /// Why a result is unknown. A later reason deserves more attention.
@@ -70,6 +72,10 @@ enum class UnknownReason {
 
 /// The note that goes with UnknownReason::NotChecked at a deadline.
 constexpr char NotCheckedInTime[] = "not checked: the time limit was reached";
+
+/// The next step that goes with UnknownReason::Conditional.
+constexpr char CheckTheCondition[] =
+    "check the condition, and accept it with --preconditions any";
 
 /// The name of the plugin's analyses as a prover.
 constexpr char StaticAnalysis[] = "static analysis";
@@ -95,6 +101,8 @@ struct PropertyResult {
 
   // A proof.
   std::vector<std::string> Assumes; ///< Such as `for inputs of up to 1 GiB`.
+  /// What Assumes says about the program, as clauses that can follow `holds if`.
+  std::vector<std::string> Conditions;
   std::vector<Precondition> Preconditions;
   /// An independent prover that agrees, or empty. Unset with
   /// `--cross-check=no`.
@@ -113,8 +121,9 @@ struct PropertyResult {
   std::string NextStep; ///< What is most likely to decide the property.
 
   TRANSVER_FIELDS(Property, S, Notes, Engine, Seconds, Sites, IgnoredLines,
-                  Tested, Page, Assumes, Preconditions, SecondProver, Alarm,
-                  Confirmed, Reproducer, Test, MoreViolations, Reason, NextStep)
+                  Tested, Page, Assumes, Conditions, Preconditions,
+                  SecondProver, Alarm, Confirmed, Reproducer, Test,
+                  MoreViolations, Reason, NextStep)
 
   /// Returns the nonempty fields that need no layout of their own.
   std::vector<ResultDetail> details() const;
@@ -136,6 +145,14 @@ struct PropertyResult {
     return Alarm.Events.empty() ? llvm::StringRef()
                                 : Alarm.Events.back().Automaton;
   }
+  bool isConditional() const {
+    return S == IsUnknown && Reason == UnknownReason::Conditional;
+  }
+  /// Adds \p Clause to Conditions and to Assumes, or removes it from both.
+  void addCondition(llvm::StringRef Clause);
+  void removeCondition(llvm::StringRef Clause);
+  /// Turns a proof that has Conditions or unchecked Preconditions into `holds if`.
+  void rejectConditions();
   /// Discards everything but the property's name.
   void setUnknown(UnknownReason Why, const Remark &Note);
 };

@@ -33,7 +33,7 @@ std::vector<DefaultProperty> defaultProperties(bool ForFunction) {
             P.Faults.push_back(Fault.str());
       // Ignore the DEFAULT declarations of included files.
       if (A.Rank && A.NameRange.Buffer == 0 &&
-          !(ForFunction && (A.IsOnlyForPrograms || A.IsOnlyForThreads)))
+          !(ForFunction && A.IsOnlyForPrograms))
         std::tie(P.Rank, P.Finds, P.Recovers, P.IsOnlyForThreads) =
             std::tie(A.Rank, A.Finds, A.Recovers, A.IsOnlyForThreads);
     }

@@ -57,8 +57,10 @@ struct Specification {
   std::optional<bool> MallocMayFail;
   bool IsStrict = false; ///< A proof may not rest on stubs.
   bool AllowsAnyPrecondition = false;
+  bool ChecksCallers =
+      false; ///< The functions of Entry's unit are checked too.
   TRANSVER_FIELDS(Properties, Entry, PluginArgs, Models, InputSize,
-                  MallocMayFail, IsStrict, AllowsAnyPrecondition)
+                  MallocMayFail, IsStrict, AllowsAnyPrecondition, ChecksCallers)
 
   bool hasEntry() const { return !Entry.empty(); }
   bool checksDefaults() const { return Properties.empty(); }
@@ -158,6 +160,10 @@ struct CheckRequest : Compilation, Specification, Strategy {
   std::string key() const;
   /// Returns the existing paths that the specification or the hints name.
   std::vector<std::string> namedFiles() const;
+  /// Returns true if `holds if` counts as a proof.
+  bool acceptsConditions() const {
+    return AllowsAnyPrecondition || Output.UsesCompetitionWords;
+  }
 };
 
 /// For the commands that read the program more than once. Reports an error and returns

@@ -127,7 +127,8 @@ private:
     }
     if (Kind == Sync::Join && !isNull(Call.getArg(1)))
       fail(Call.getExprLoc(), "the result of a thread is used");
-    if (Kind != Sync::None || has(F, Trait::Aborts) || has(F, Trait::Asserts))
+    if (Kind != Sync::None || has(F, Trait::Aborts) || has(F, Trait::Asserts) ||
+        has(F, Trait::InjectsFailure))
       return;
     Allocates |= Effect == External::Allocates || Effect == External::Resizes ||
                  Effect == External::Stateful;
