@@ -249,6 +249,12 @@ private:
 
   bool mayHaveWrapped(const Expr *E) {
     E = E->IgnoreParens();
+    if (const auto *U = dyn_cast<UnaryOperator>(E))
+      return U->isDecrementOp() && isWide(*U) &&
+             (mayHaveWrapped(U->getSubExpr()) ||
+              (mayBeZero(U->getSubExpr()) &&
+               (!InLoop.count(U) ||
+                (U->isPrefix() && mayStartAtZero(*U->getSubExpr())))));
     Interval Own, Left, Right;
     if (!isWide(*E) || E->isEvaluatable(Context) ||
         !intervalOf(E, Context, Own, Known) ||
@@ -262,12 +268,6 @@ private:
                        Left.Low.isNegative()
                  : mayHaveWrapped(From);
     }
-    if (const auto *U = dyn_cast<UnaryOperator>(E))
-      return U->isDecrementOp() &&
-             (mayHaveWrapped(U->getSubExpr()) ||
-              (mayBeZero(U->getSubExpr()) &&
-               (!InLoop.count(U) ||
-                (U->isPrefix() && mayStartAtZero(*U->getSubExpr())))));
     if (const auto *B = dyn_cast<BinaryOperator>(E)) {
       if (plainOpcode(*B) == BO_Sub && !followsFromEnclosing(Difference(B)) &&
           intervalOf(B->getLHS(), Context, Left, Known) &&
