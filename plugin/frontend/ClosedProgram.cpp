@@ -14,6 +14,7 @@
 #include "support/Inputs.h"
 #include "support/Library.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "weave/OpenUnit.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/PatternMistakes.h"
