@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace transver {
 
-static bool matchesPattern(StringRef Text, StringRef Pattern) {
+bool matchesPattern(StringRef Text, StringRef Pattern) {
   if (!Pattern.contains('*'))
     return Text == Pattern;
   const size_t First = Pattern.find('*'), Last = Pattern.rfind('*');

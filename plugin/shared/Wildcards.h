@@ -8,8 +8,10 @@
 
 namespace transver {
 
-/// Returns true if \p Text matches one of the space-separated \p Patterns, in
-/// which `*` stands for any characters.
+/// Returns true if \p Text matches \p Pattern, in which `*` stands for any characters.
+bool matchesPattern(llvm::StringRef Text, llvm::StringRef Pattern);
+
+/// Returns true if \p Text matches one of the space-separated \p Patterns.
 bool matchesAny(llvm::StringRef Text, llvm::StringRef Patterns);
 
 } // namespace transver

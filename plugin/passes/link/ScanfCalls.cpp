@@ -83,16 +83,25 @@ public:
     case Conversion::cArg:
     case Conversion::sArg:
     case Conversion::ScanListArg: {
-      // Wide characters and allocating conversions are left to the general
-      // model.
+      // Wide characters and `%mc` are left to the general model.
       const analyze_format_string::OptionalAmount &Width = FS.getFieldWidth();
-      if (L != Length::None ||
+      const bool Allocates =
+          L == Length::AsMAllocate && Kind != Conversion::cArg;
+      if ((L != Length::None && !Allocates) ||
           Width.getHowSpecified() ==
               analyze_format_string::OptionalAmount::Invalid)
         return false;
-      UsesChars = true;
       const bool HasWidth = Width.getHowSpecified() ==
                             analyze_format_string::OptionalAmount::Constant;
+      if (Allocates) {
+        UsesNewString = true;
+        Body.push_back(c::statements(
+            "  if (!__model_scan_new_string($0, $1)) return $2;\n", To,
+            HasWidth ? Width.getConstantAmount() : 0,
+            NumAssigned > 1 ? int(NumAssigned - 1) : -1));
+        return true;
+      }
+      UsesChars = true;
       Body.push_back(c::statements("  __model_scan_letters($0, $1, $2);\n", To,
                                    HasWidth ? Width.getConstantAmount() : 0,
                                    int(Kind != Conversion::cArg)));
@@ -106,9 +115,9 @@ public:
   Code body() const {
     return c::statements("$0  $1\n", c::paste(Body), emitReturn());
   }
-  /// Whether the generated body calls the model helpers __model_scan_count()
-  /// and __model_scan_letters(), respectively.
-  bool UsesCount = false, UsesChars = false;
+  /// Whether the generated body calls the model helpers __model_scan_count(),
+  /// __model_scan_letters() and __model_scan_new_string(), respectively.
+  bool UsesCount = false, UsesChars = false, UsesNewString = false;
 
 private:
   /// Returns the statement that ends the scan. The result is EOF only if the
@@ -201,6 +210,8 @@ private:
     if (Statements.UsesChars)
       Before.push_back(
           "extern void __model_scan_letters(void *, long, int);\n");
+    if (Statements.UsesNewString)
+      Before.push_back("extern int __model_scan_new_string(void *, long);\n");
     const std::string Function =
         (ByFormat + Plain + "_" + std::to_string(++Count)).str();
     Codes Parameters, Arguments;

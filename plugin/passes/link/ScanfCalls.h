@@ -32,9 +32,9 @@ void specializeScans(RewrittenUnit &Unit);
 
 /// The model helpers that the generated functions may call.
 inline const llvm::StringRef ScanHelpers[] = {
-    "__model_input",        "__model_scan_begins", "__model_scan_ends",
-    "__model_scan_letters", "__model_scan_count",  "__model_reads_text",
-    "__model_scans"};
+    "__model_input",        "__model_scan_begins",    "__model_scan_ends",
+    "__model_scan_letters", "__model_scan_count",     "__model_reads_text",
+    "__model_scans",        "__model_scan_new_string"};
 
 } // namespace transver
 

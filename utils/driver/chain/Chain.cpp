@@ -13,6 +13,7 @@
 #include "driver/portfolio/Slicing.h"
 #include "driver/portfolio/Vacuity.h"
 #include "driver/program/ExcludedExecutions.h"
+#include "driver/project/ProjectFile.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
@@ -613,8 +614,7 @@ int runChain(const Arguments &Args, ArrayRef<Link> Links) {
   V.Property = join(Names, "+");
   rejectVacuousProof(Source, P, Dir, V);
   addAssumptions(Source, P.T, V);
-  if (!Given.acceptsConditions())
-    V.rejectConditions();
+  V.rejectConditions(acceptedConditions(Given, Given), Given.Entry);
   return reportResult(Given, P, Dir, V);
 }
 

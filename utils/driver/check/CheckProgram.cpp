@@ -13,6 +13,7 @@
 #include "driver/portfolio/Portfolio.h"
 #include "driver/portfolio/SecondOpinion.h"
 #include "driver/portfolio/TimePolicy.h"
+#include "driver/project/ProjectFile.h"
 #include "driver/report/NextStep.h"
 #include "driver/report/Text.h"
 #include "driver/support/Defaults.h"
@@ -66,16 +67,24 @@ CheckOptions withFailingAllocations(CheckOptions Options) {
   return Options;
 }
 
+/// Returns the conditions of \p G's proof for the executions without failures.
+std::vector<std::string> conditionsOf(const Goal &G,
+                                      const reported::ProgramFacts &Facts) {
+  std::vector<std::string> Clauses;
+  if (Facts.Allocates)
+    Clauses.push_back("allocations succeed");
+  if (Facts.HasThreads)
+    Clauses.push_back("threads can be created");
+  append_range(Clauses, G.IfAllocationsSucceed->Conditions);
+  return Clauses;
+}
+
 /// Reports that \p G is proved only for the executions in which allocations succeed.
 void markConditional(Goal &G, const reported::ProgramFacts &Facts) {
   G.V.S = IsUnknown;
   G.V.Reason = UnknownReason::Conditional;
-  std::vector<std::string> Clauses = G.IfAllocationsSucceed->Conditions;
-  if (Facts.HasThreads)
-    Clauses.insert(Clauses.begin(), "threads can be created");
-  if (Facts.Allocates)
-    Clauses.insert(Clauses.begin(), "allocations succeed");
-  G.V.Notes.insert(G.V.Notes.begin(), "holds if " + join(Clauses, "; and if "));
+  G.V.Notes.insert(G.V.Notes.begin(),
+                   "holds if " + join(conditionsOf(G, Facts), "; and if "));
   G.V.NextStep =
       "a fault may need a failed allocation; try a larger --timelimit or one "
       "--property, or accept the condition with --malloc never-fails";
@@ -179,6 +188,7 @@ private:
   const CheckRequest &Request;
   CheckRequest Common; ///< Request, with the options that every query adds.
   CheckOptions W;
+  std::vector<StatedCondition> Accepted;
   std::optional<EngineInstance> Fuzzer; ///< That of the bug search, if any.
   /// The preconditions of the entry function, accumulated over all queries.
   std::vector<Precondition> Preconditions;
@@ -529,8 +539,10 @@ void Checker::assignPreconditions() {
 
 void Checker::annotate(const BugSearchSummary &Search) {
   for (Goal &I : Goals)
-    if (!I.IsDone && I.IfAllocationsSucceed && Request.AllowsAnyPrecondition &&
-        !W.RequiresConfirmation) {
+    if (!I.IsDone && I.IfAllocationsSucceed && !W.RequiresConfirmation &&
+        all_of(conditionsOf(I, First->P.T.Facts), [&](StringRef Clause) {
+          return isAccepted(Accepted, Clause, Request.Entry);
+        })) {
       I.V = *I.IfAllocationsSucceed;
       I.IsDone = true;
     }
@@ -642,11 +654,11 @@ int Checker::decideGoals() {
 int Checker::run(TargetResult &Target) {
   if (!addGoals())
     return IsError;
+  Accepted = acceptedConditions(Request, Request);
   if (const int Status = decideGoals())
     return Status;
   for (Goal &G : Goals) {
-    if (!Request.acceptsConditions())
-      G.V.rejectConditions();
+    G.V.rejectConditions(Accepted, Request.Entry);
     withdrawIfBuildDiffers(Request, G.V);
     // Of the default properties, only the violated ones are more than a line in
     // the summary. Witnesses and pages are not subject to the time limit.

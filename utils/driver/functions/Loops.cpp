@@ -5,6 +5,7 @@
 #include "driver/functions/Bitcode.h"
 #include "driver/functions/Linkage.h"
 #include "driver/program/SourceCache.h"
+#include "driver/project/ProjectFile.h"
 #include "driver/project/SameProgram.h"
 #include "driver/report/LoopReport.h"
 #include "driver/support/Clang.h"
@@ -57,6 +58,12 @@ static StringSet<> modeledFunctions() {
   return Names;
 }
 
+static bool isInTable(StringRef Name) {
+  Name = withoutBuiltin(Name);
+  return libraryTable().getEffect(Name) ||
+         !libraryTable().getTraits(Name).empty();
+}
+
 /// Returns the lines of \p Function for which the user has suppressed termination.
 static std::vector<unsigned> intendedLines(const json::Object &Function) {
   std::vector<unsigned> Lines;
@@ -66,13 +73,6 @@ static std::vector<unsigned> intendedLines(const json::Object &Function) {
                       : is_contained(Names, Termination))
       Lines.push_back(numberOf(*Rule, "line"));
   return Lines;
-}
-
-static void acceptConditions(FunctionTermination &T) {
-  T.Condition.reset();
-  for (LoopResult &L : T.Loops)
-    if (L.Is == LoopResult::HoldsIf)
-      L.Is = LoopResult::ProvedIf;
 }
 
 /// Returns the engine's answer for each of \p Asked, or nothing after reporting an
@@ -99,6 +99,10 @@ runEngine(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
       if (!intendedLines(*F).empty())
         Query.Functions.push_back({Numbers[&U], textOf(*F, "name"),
                                    intendedLines(*F), /*IsWanted=*/false});
+  StringSet<> RuleFiles;
+  for (const ListedUnit &U : Units)
+    if (RuleFiles.insert(projectFileOf(U.Source)).second)
+      append_range(Query.Accepted, acceptedConditions(Request, U.Source));
   Query.Driver = DriverPath;
   Query.Jobs = Request.jobs();
   Query.Seconds = 0.9 * secondsLeft({Deadline});
@@ -113,8 +117,7 @@ runEngine(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
                  "", Dir.file("log"), {Deadline, Request.Memory});
   auto Answers = deserialize<std::vector<FunctionTermination>>(
       readTrustedFile(Dir.file("answer")));
-  if (Answers && Request.AllowsAnyPrecondition)
-    for_each(*Answers, acceptConditions);
+
   if (Answers || isOver(Deadline))
     return Answers ? std::move(*Answers) : std::vector<FunctionTermination>();
   const OutputScope Printing;
@@ -145,13 +148,15 @@ static PropertyResult resultOf(const CheckRequest &Request,
     Remark Note = remarkOf(*T.Condition);
     Note.Text = "holds if " + Note.Text;
     R.setUnknown(UnknownReason::Conditional, Note);
-    R.NextStep = "check the conditions that --list loops shows, and accept "
-                 "them with --preconditions any";
+    R.NextStep =
+        "check the conditions that --list loops shows, and accept them with "
+        "'assume CONDITION' in .transver, or all with --preconditions any";
     return R;
   }
   std::vector<std::string> Foreign;
   for (const std::string &Name : T.Undefined)
-    if (!Library.count(Name) || has(Name, Trait::IsInThreadLibrary))
+    if (!(Library.count(Name) || isInTable(Name)) ||
+        has(Name, Trait::IsInThreadLibrary))
       Foreign.push_back(Name + "()");
   if (T.CallsPointer)
     Foreign.push_back("callbacks");
@@ -176,8 +181,7 @@ static PropertyResult resultOf(const CheckRequest &Request,
   R.Notes.insert(R.Notes.end(), {LoopProofAssumption, R.proofNote()});
   if (Request.CrossChecks)
     R.setSecondProver("", Request.RequiresConfirmation);
-  if (!Request.acceptsConditions())
-    R.rejectConditions();
+
   return R;
 }
 
@@ -224,6 +228,9 @@ static bool analyzeLoops(const CheckRequest &Request,
       withdrawProofs(T, *Difference);
     F->Loops = T.Loops;
     F->ByLoops = resultOf(Request, T, Library);
+    if (!F->ByLoops->Conditions.empty())
+      F->ByLoops->rejectConditions(acceptedConditions(Request, F->Unit->Source),
+                                   F->Name);
     if (Difference)
       F->ByLoops->NextStep = Difference->File +
                              " differs between the compilers; " +

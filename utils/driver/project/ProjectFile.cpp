@@ -34,6 +34,9 @@ std::string projectFileOf(const Compilation &Source) {
 static StringRef parseProjectRule(StringRef Rule, ProjectRules &Rules) {
   if (Rule.split(' ').second.ltrim().take_front(9) == "requires ") {
     Rules.PluginArgs.push_back(("requires=" + Rule).str());
+  } else if (Rule.consume_front("assume ")) {
+    const auto [Clause, Function] = Rule.rsplit(" in function ");
+    Rules.Conditions.push_back({Clause.trim().str(), Function.trim().str()});
   } else if (Rule.consume_front("harness ")) {
     Rules.PluginArgs.push_back(("convention=" + Rule).str());
   } else if (Rule.consume_front("ignore ")) {
@@ -54,7 +57,7 @@ static StringRef parseProjectRule(StringRef Rule, ProjectRules &Rules) {
                              *Role);
   } else {
     return "'ignore PROPERTY... in FILE' or 'ignore PROPERTY... in function "
-           "NAME' or 'FUNCTION requires CONDITION'";
+           "NAME' or 'FUNCTION requires CONDITION' or 'assume CONDITION'";
   }
   return "";
 }
@@ -124,6 +127,15 @@ std::optional<ProjectRules> readProjectFile(const std::string &Path) {
       errs() << Path << ':' << Number << ": warning: " << Why << '\n';
   }
   return Rules;
+}
+
+std::vector<StatedCondition> acceptedConditions(const CheckRequest &Request,
+                                                const Compilation &Source) {
+  if (Request.AllowsAnyPrecondition || Request.Output.UsesCompetitionWords)
+    return {{"*", ""}};
+  return readProjectFile(projectFileOf(Source))
+      .value_or(ProjectRules())
+      .Conditions;
 }
 
 bool addProjectOptions(const Compilation &Source,

@@ -5,6 +5,7 @@
 //
 //   ignore PROPERTY... in FILE     suppresses checks
 //   FUNCTION requires CONDITION    states a precondition
+//   assume CLAUSE                  accepts a condition (support/StatedCondition.h)
 //   harness ...                    see harness/api/Overrides.h
 //   project PATTERN is ROLE        corrects the role of files or build targets
 //
@@ -14,6 +15,7 @@
 #define TRANSVER_DRIVER_PROJECT_PROJECTFILE_H
 
 #include "driver/support/Request.h"
+#include "driver/support/StatedCondition.h"
 
 namespace transver {
 
@@ -33,6 +35,7 @@ struct ProjectRules {
   std::vector<std::string> PluginArgs;
   /// Patterns for the names of targets, or for paths relative to the file.
   std::vector<std::pair<std::string, UnitRole>> Roles;
+  std::vector<StatedCondition> Conditions;
 };
 
 /// Returns the path of the nearest `.transver` above the first file of \p Source.
@@ -41,6 +44,10 @@ std::string projectFileOf(const Compilation &Source);
 
 /// Reads \p Path, which need not exist. Returns nothing after reporting an error.
 std::optional<ProjectRules> readProjectFile(const std::string &Path);
+
+/// Returns the conditions that \p Request or the rules for \p Source accept.
+std::vector<StatedCondition> acceptedConditions(const CheckRequest &Request,
+                                                const Compilation &Source);
 
 /// Appends the plugin options for the rules that apply to \p Source. Returns false
 /// after reporting an error.

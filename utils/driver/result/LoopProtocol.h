@@ -9,6 +9,7 @@
 #ifndef TRANSVER_DRIVER_RESULT_LOOPPROTOCOL_H
 #define TRANSVER_DRIVER_RESULT_LOOPPROTOCOL_H
 
+#include "driver/support/StatedCondition.h"
 #include "shared/Serialize.h"
 
 namespace transver {
@@ -61,16 +62,17 @@ struct LoopRequest {
     bool IsWanted = true; ///< Otherwise it is analyzed only as a callee.
     TRANSVER_FIELDS(Unit, Name, Intended, IsWanted)
   };
-  std::vector<std::string> Units;  ///< Files of bitcode.
-  std::vector<Function> Functions; ///< Urgent ones come first.
+  std::vector<std::string> Units;        ///< Files of bitcode.
+  std::vector<Function> Functions;       ///< Urgent ones come first.
+  std::vector<StatedCondition> Accepted; ///< They turn HoldsIf into ProvedIf.
   std::string Driver;
   unsigned Jobs = 1;
   double Seconds = 0;
   bool IncludesCallees =
       true;             ///< If false, only the results in Loops are useful.
   std::string AuditDir; ///< If not empty, see engines/loops/analysis/Audit.h.
-  TRANSVER_FIELDS(Units, Functions, Driver, Jobs, Seconds, IncludesCallees,
-                  AuditDir)
+  TRANSVER_FIELDS(Units, Functions, Accepted, Driver, Jobs, Seconds,
+                  IncludesCallees, AuditDir)
 };
 
 /// The answer for one of LoopRequest::Functions.

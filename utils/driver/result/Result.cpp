@@ -48,11 +48,15 @@ void PropertyResult::removeCondition(StringRef Clause) {
            [&](StringRef Each) { return Each == asAssumption(Clause); });
 }
 
-void PropertyResult::rejectConditions() {
+void PropertyResult::rejectConditions(ArrayRef<StatedCondition> Accepted,
+                                      StringRef Function) {
   std::vector<std::string> Clauses = Conditions;
   for (const Precondition &Each : Preconditions)
     if (Each.IsUnchecked)
       Clauses.push_back("its callers ensure: " + Each.Condition);
+  erase_if(Clauses, [&](StringRef Each) {
+    return isAccepted(Accepted, Each, Function);
+  });
   if (S != IsTrue || Clauses.empty())
     return;
   std::vector<Precondition> Needed = std::move(Preconditions);

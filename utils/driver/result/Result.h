@@ -75,7 +75,8 @@ constexpr char NotCheckedInTime[] = "not checked: the time limit was reached";
 
 /// The next step that goes with UnknownReason::Conditional.
 constexpr char CheckTheCondition[] =
-    "check the condition, and accept it with --preconditions any";
+    "check the condition, and accept it with 'assume CONDITION' in .transver, "
+    "or all with --preconditions any";
 
 /// The name of the plugin's analyses as a prover.
 constexpr char StaticAnalysis[] = "static analysis";
@@ -151,8 +152,10 @@ struct PropertyResult {
   /// Adds \p Clause to Conditions and to Assumes, or removes it from both.
   void addCondition(llvm::StringRef Clause);
   void removeCondition(llvm::StringRef Clause);
-  /// Turns a proof that has Conditions or unchecked Preconditions into `holds if`.
-  void rejectConditions();
+  /// Turns a proof about \p Function into `holds if`, if it has Conditions or
+  /// unchecked Preconditions beyond \p Accepted.
+  void rejectConditions(llvm::ArrayRef<StatedCondition> Accepted,
+                        llvm::StringRef Function);
   /// Discards everything but the property's name.
   void setUnknown(UnknownReason Why, const Remark &Note);
 };

@@ -160,10 +160,6 @@ struct CheckRequest : Compilation, Specification, Strategy {
   std::string key() const;
   /// Returns the existing paths that the specification or the hints name.
   std::vector<std::string> namedFiles() const;
-  /// Returns true if `holds if` counts as a proof.
-  bool acceptsConditions() const {
-    return AllowsAnyPrecondition || Output.UsesCompetitionWords;
-  }
 };
 
 /// For the commands that read the program more than once. Reports an error and returns

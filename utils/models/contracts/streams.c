@@ -165,6 +165,15 @@ void __model_scan_letters(void *to, long width, int is_string) {
   if (is_string)
     ((char *)to)[count] = 0;
 }
+int __model_scan_new_string(void *to, long width) {
+  const long count = __shape_between(1, width ? width : __MODEL_INPUT_SIZE);
+  char *new = *(char **)to = malloc(count + 1);
+  if (!new)
+    return 0;
+  __model_bytes(new, count);
+  new[count] = 0;
+  return 1;
+}
 int __model_scan_count(void) { return (int)UP_TO(INT_MAX); }
 
 #define PUT(c, f) ((void)OPEN(f), (int)__shape_between(EOF, UCHAR_MAX))

@@ -110,6 +110,7 @@ static _Bool scan_block(void *to, _Bool allocates, size_t character_size, long w
   __model_bytes(text, size);
   return 1;
 }
+int __model_scan_new_string(void *to, long width) { return scan_block(to, 1, 1, width, 1); }
 int __model_scan_count(void) { return __model_natural(); }
 
 /* Returns VALUE if its digits fit the width of the conversion C. A replay does not need this. */

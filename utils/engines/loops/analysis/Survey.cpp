@@ -202,6 +202,11 @@ FunctionTermination Survey::summarize(const Function &F) {
         Joint.Assumes.push_back(Each);
   }
   append_range(T.Loops, make_second_range(ByLocation));
+  for (LoopResult &R : T.Loops)
+    if (R.Is == LoopResult::HoldsIf && all_of(R.Assumes, [&](StringRef Clause) {
+          return isAccepted(Request.Accepted, Clause, F.getName());
+        }))
+      R.Is = LoopResult::ProvedIf;
   const FlowGraph &G = P.graphOf(F);
   if (G.Unsupported)
     T.Obstacle = noteAt(*G.Unsupported, "jumps to this point are not analyzed");
