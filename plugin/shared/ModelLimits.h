@@ -79,7 +79,7 @@ constexpr ModelAssumption BoundedArguments = {"__model_bounded_arguments",
                                               "for arrays of up to 1 GiB"};
 constexpr ModelAssumption DisjointArguments = {
     "__model_disjoint_arguments", "disjoint-arguments",
-    "no argument points into an object of another type",
+    "no pointer that it is given points into another object that it uses",
     ModelAssumption::Program};
 constexpr ModelAssumption SharedBlocks = {
     "__model_shared_blocks", "shared-blocks",

@@ -14,6 +14,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
+/// No candidate precondition asks for more elements (passes/entry/InputUsage.cpp).
+constexpr uint64_t MaxDeclaredExtent = 64;
+
 /// Returns true if \p P looks like a length or a pointer to one.
 bool suggestsLength(const ParmVarDecl &P) {
   QualType T = P.getType();
@@ -80,8 +83,15 @@ llvm::json::Object describeParameterConventions(const FunctionDecl &F,
         Bounded.push_back(Bound->getNameAsString());
     } else {
       Admissible.push_back(stringCondition(Name));
+      const ConstantArrayType *Declared =
+          F.getASTContext().getAsConstantArrayType(P->getOriginalType());
+      for (uint64_t Size =
+               Declared ? Declared->getSize().getLimitedValue(MaxDeclaredExtent)
+                        : 0;
+           Size; --Size)
+        Admissible.push_back(extentCondition(Twine(Size), Name));
       // Text has no fixed size.
-      if (!HasStatedSize &&
+      if (!HasStatedSize && !Declared &&
           !F.getASTContext().hasSameUnqualifiedType(
               P->getType()->getPointeeType(), F.getASTContext().CharTy))
         Admissible.push_back(extentCondition("*", Name));

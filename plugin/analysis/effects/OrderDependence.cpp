@@ -5,6 +5,7 @@
 #include "analysis/effects/LibraryCalls.h"
 #include "analysis/effects/NewBlocks.h"
 #include "analysis/effects/PointsTo.h"
+#include "support/Fits.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/ast/Children.h"
@@ -25,7 +26,7 @@ struct Footprint {
 
   bool ReadsErrno = false, SetsErrno = false;
   bool MayEnd = false;  ///< It may end the program.
-  bool MayFail = false; ///< It divides, or accesses memory in a callee.
+  bool MayFail = false; ///< It has an operation that may be undefined.
 
   void join(const Footprint &Other) {
     ReadsErrno |= Other.ReadsErrno;
@@ -137,6 +138,7 @@ private:
         Effect);
     for (const Expr *Argument : Call.arguments()) {
       const QualType Target = Argument->getType()->getPointeeType();
+      To.MayFail |= !Target.isNull();
       if (!Target.isNull())
         addTargets(Argument, ForCaller,
                    OnlyReads || Target.isConstQualified() ? To.Reads
@@ -153,9 +155,11 @@ private:
 
   /// Adds the accesses of \p S itself, without those of its children and callees.
   void addOwn(const Stmt &S, bool ForCaller, Footprint &To) {
-    if (const auto *B = dyn_cast<BinaryOperator>(&S))
-      To.MayFail |= (plainOpcode(*B) == BO_Div || plainOpcode(*B) == BO_Rem) &&
-                    !B->getRHS()->isEvaluatable(Unit.Context);
+    if (Arith A; isa<Expr>(S) && getArith(cast<Expr>(&S), Unit.Context, A))
+      To.MayFail |=
+          (A.Type->isSignedIntegerType() && !alwaysFits(A, Unit.Context)) ||
+          ((A.Kind == ArithKind::Div || A.Kind == ArithKind::Rem) &&
+           !A.Right->isEvaluatable(Unit.Context));
     if (const auto *Load = dyn_cast<CastExpr>(&S);
         Load && Load->getCastKind() == CK_LValueToRValue) {
       const Expr *Pointer = rootOf(Load->getSubExpr()).Pointer;
@@ -165,7 +169,7 @@ private:
       To.ReadsErrno |=
           !ForCaller && From && From->getDirectCallee() &&
           has(*From->getDirectCallee(), Trait::ReturnsErrnoAddress);
-      To.MayFail |= ForCaller && Pointer;
+      To.MayFail |= isIndirect(Load->getSubExpr());
       addPlace(Load->getSubExpr(), ForCaller, To.Reads);
     } else if (const Expr *Target = targetOf(&S)) {
       addPlace(Target, ForCaller, To.Writes);

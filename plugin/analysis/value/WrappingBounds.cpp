@@ -12,6 +12,8 @@ namespace transver {
 namespace {
 
 constexpr unsigned MinBits = 32;
+/// The statements after an early exit that its condition may guard, which keeps the cost linear.
+constexpr size_t MaxGuarded = 16;
 
 /// What must hold for a loop to continue: E, or its negation.
 struct Test {
@@ -34,6 +36,20 @@ struct Test {
   }
 };
 
+Test negationOf(const Expr *E) {
+  const auto *Not = dyn_cast<UnaryOperator>(E->IgnoreParens());
+  return Not && Not->getOpcode() == UO_LNot
+             ? Test{Not->getSubExpr()->IgnoreParens()}
+             : Test{E->IgnoreParens(), /*IsNegated=*/true};
+}
+
+/// Returns true for a step such as `n /= 10`, of which any value needs few.
+bool shrinksQuickly(const Expr *Step) {
+  const auto *B = dyn_cast_or_null<BinaryOperator>(Step);
+  return B &&
+         (B->getOpcode() == BO_DivAssign || B->getOpcode() == BO_ShrAssign);
+}
+
 const Stmt *bodyOf(const Stmt &Loop) {
   if (const auto *For = dyn_cast<ForStmt>(&Loop))
     return For->getBody();
@@ -48,6 +64,12 @@ SmallVector<const Stmt *, 8> statementsOf(const Stmt *S) {
   return {S};
 }
 
+bool leaves(const IfStmt &If) {
+  return llvm::any_of(statementsOf(If.getThen()), [](const Stmt *Each) {
+    return isa<BreakStmt, ReturnStmt, GotoStmt>(Each);
+  });
+}
+
 /// Returns the conjuncts of the loop's condition, or else those that guard its exits.
 SmallVector<Test, 4> testsOf(const Stmt &Loop) {
   SmallVector<Test, 4> Tests;
@@ -56,11 +78,8 @@ SmallVector<Test, 4> testsOf(const Stmt &Loop) {
       Tests.push_back({Each});
   if (Tests.empty())
     for (const Stmt *S : statementsOf(bodyOf(Loop)))
-      if (const auto *If = dyn_cast<IfStmt>(S);
-          If && llvm::any_of(statementsOf(If->getThen()), [](const Stmt *Each) {
-            return isa<BreakStmt, ReturnStmt, GotoStmt>(Each);
-          }))
-        Tests.push_back({If->getCond()->IgnoreParens(), /*IsNegated=*/true});
+      if (const auto *If = dyn_cast<IfStmt>(S); If && leaves(*If))
+        Tests.push_back(negationOf(If->getCond()));
   return Tests;
 }
 
@@ -146,6 +165,7 @@ private:
     // The ranking function of a loop already fails if its steps wrap around.
     if (isa<WhileStmt, DoStmt, ForStmt>(S) && !InLoop.count(&S))
       forEachIn(&S, [&](const Stmt *Each) { InLoop.insert(Each); });
+    addGuards(S);
     if (const Expr *Target = targetOf(&S); Target && sourceOf(Target)) {
       if (const auto *B = dyn_cast<BinaryOperator>(&S);
           B && B->getOpcode() == BO_Assign)
@@ -173,11 +193,69 @@ private:
         Definitions[Parameter].push_back(Argument);
   }
 
+  /// Marks the differences in \p Region that cannot be negative if \p Holds does.
+  void guard(const Test &Holds, const Stmt *Region, bool &IsValid) {
+    if (!Holds.comparison() || !Holds.comparison()->isRelationalOp())
+      return;
+    const VarDecl *Greater =
+                      namedVariable(Holds.side(true)->IgnoreParenImpCasts()),
+                  *Lesser =
+                      namedVariable(Holds.side(false)->IgnoreParenImpCasts());
+    const auto Changes = [&](const Stmt *S) {
+      const Expr *Target = assignedOrAddressedBy(S);
+      return Target && namedVariable(Target) &&
+             (namedVariable(Target) == Greater ||
+              namedVariable(Target) == Lesser);
+    };
+    // An assignment takes effect after its own operands.
+    const Stmt *Last = Region && Changes(Region) ? Region : nullptr;
+    IsValid &= Greater && Lesser && !anyIn(Region, [&](const Stmt *S) {
+                 return S != Last && Changes(S);
+               });
+    if (IsValid)
+      forEachIn(Region, [&](const Stmt *S) {
+        const auto *B = dyn_cast<BinaryOperator>(S);
+        if (B && plainOpcode(*B) == BO_Sub &&
+            namedVariable(B->getLHS()->IgnoreParenImpCasts()) == Greater &&
+            namedVariable(B->getRHS()->IgnoreParenImpCasts()) == Lesser)
+          Guarded.insert(B);
+      });
+    IsValid &= !Last;
+  }
+
+  /// Finds the differences that \p S guards, as in `a > b ? a - b : 0` or after `if (b > a) return;`.
+  void addGuards(const Stmt &S) {
+    const auto Guard = [&](const Test &Holds, ArrayRef<const Stmt *> Sequence) {
+      bool IsValid = true;
+      for (const Stmt *Each : Sequence)
+        if (IsValid)
+          guard(Holds, Each, IsValid);
+    };
+    if (const auto *Choice = dyn_cast<ConditionalOperator>(&S)) {
+      Guard({Choice->getCond()->IgnoreParens()}, Choice->getTrueExpr());
+      Guard(negationOf(Choice->getCond()), Choice->getFalseExpr());
+    } else if (const auto *If = dyn_cast<IfStmt>(&S)) {
+      Guard({If->getCond()->IgnoreParens()}, statementsOf(If->getThen()));
+      if (If->getElse())
+        Guard(negationOf(If->getCond()), statementsOf(If->getElse()));
+    } else if (isa<CompoundStmt>(S)) {
+      const SmallVector<const Stmt *, 8> All = statementsOf(&S);
+      for (size_t I = 0; I < All.size(); ++I)
+        if (const auto *Exit = dyn_cast<IfStmt>(All[I]); Exit && leaves(*Exit))
+          Guard(negationOf(Exit->getCond()),
+                ArrayRef<const Stmt *>(All).drop_front(I + 1).take_front(
+                    MaxGuarded));
+    }
+  }
+
   /// Returns a bound of \p Loop that may have wrapped, unless another one limits a counter.
   const Expr *findIn(const Stmt &Loop) {
     const Expr *Found = nullptr;
     for (const Test &Each : testsOf(Loop)) {
       const BinaryOperator *B = Each.comparison();
+      if (shrinksQuickly(
+              stepOf(B ? Each.side(/*Greater=*/true) : Each.E, Loop)))
+        return nullptr;
       if (B && B->isRelationalOp()) {
         if (mayHaveWrapped(Each.side(/*Greater=*/true)))
           Found = Each.side(/*Greater=*/true);
@@ -187,7 +265,7 @@ private:
                  (mayHaveWrapped(B->getLHS()) || mayHaveWrapped(B->getRHS()) ||
                   mayStartBeyond(*B->getLHS(), *B->getRHS(), Loop))) {
         Found = B;
-      } else if (isa<UnaryOperator>(Each.E) && mayHaveWrapped(Each.E)) {
+      } else if (!B && stepOf(Each.E, Loop) && mayHaveWrapped(Each.E)) {
         Found = Each.E;
       }
     }
@@ -269,16 +347,21 @@ private:
                  : mayHaveWrapped(From);
     }
     if (const auto *B = dyn_cast<BinaryOperator>(E)) {
-      if (plainOpcode(*B) == BO_Sub && !followsFromEnclosing(Difference(B)) &&
+      if (plainOpcode(*B) == BO_Sub && !Guarded.count(B) &&
+          !followsFromEnclosing(Difference(B)) &&
           intervalOf(B->getLHS(), Context, Left, Known) &&
           intervalOf(B->getRHS(), Context, Right, Known) &&
           Left.Low.slt(Right.High))
         return true;
-      if (B->getOpcode() == BO_Div || B->getOpcode() == BO_Shr)
-        return mayHaveWrapped(B->getLHS());
-      return (plainOpcode(*B) == BO_Add || plainOpcode(*B) == BO_Mul) &&
-             (mayHaveWrapped(B->getLHS()) || mayHaveWrapped(B->getRHS()));
+      const BinaryOperatorKind Op = plainOpcode(*B);
+      const bool UsesLeft = Op != BO_Assign && Op != BO_Comma,
+                 UsesRight = Op != BO_Div && Op != BO_Shr && Op != BO_Sub;
+      return (UsesLeft && mayHaveWrapped(B->getLHS())) ||
+             (UsesRight && mayHaveWrapped(B->getRHS()));
     }
+    if (const auto *Choice = dyn_cast<ConditionalOperator>(E))
+      return mayHaveWrapped(Choice->getTrueExpr()) ||
+             mayHaveWrapped(Choice->getFalseExpr());
     const Decl *V = sourceOf(E);
     if (const auto [Old, IsNew] = Wrapped.try_emplace(V, false); !V || !IsNew)
       return Old->second;
@@ -299,7 +382,7 @@ private:
   const KnownValues *Known;
   llvm::DenseMap<const Decl *, SmallVector<const Expr *, 2>> Definitions;
   llvm::DenseMap<const Decl *, bool> Wrapped;
-  llvm::DenseSet<const Stmt *> InLoop;
+  llvm::DenseSet<const Stmt *> InLoop, Guarded;
   SmallVector<const Expr *, 8> Enclosing; ///< The tests of the enclosing loops.
 };
 

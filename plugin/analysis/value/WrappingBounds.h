@@ -8,7 +8,7 @@
 // negative number in disguise: a difference, or a converted signed value, also
 // through variables, parameters, members and results. It also finds the counters
 // that may start beyond their bound: `do ... while (--n)`, or `i != n` from i > n.
-// Intervals rule these out, and so does the condition `i < n` of an enclosing loop
+// Intervals rule these out, and so do a test `a > b` before `a - b` and the condition `i < n` of an enclosing loop
 // for `n - i - 1`.
 //
 // It does not follow a value through other memory, a compound assignment to a member

@@ -4,6 +4,7 @@
 #include "passes/entry/Entry.h"
 #include "automaton/DiagnosticSink.h"
 #include "passes/entry/Conditions.h"
+#include "passes/entry/HarnessSource.h"
 #include "passes/entry/InputUsage.h"
 #include "shared/ModelLimits.h"
 #include "support/Compat.h"
@@ -33,79 +34,6 @@ QualType typeOf(const ParmVarDecl &P) {
   const auto *Decayed = dyn_cast<DecayedType>(P.getType());
   return Decayed ? Decayed->getDecayedType() : P.getType();
 }
-
-/// Builds the source of the harness. Line markers name the object that each
-/// input initializes, and record where the harness is incomplete.
-class HarnessSource {
-public:
-  explicit HarnessSource(const FunctionDecl &F) : Before(F.getASTContext()) {
-    const PresumedLoc Place =
-        F.getASTContext().getSourceManager().getPresumedLoc(F.getLocation());
-    File = Place.isValid() ? Place.getFilename() : "";
-    Line = Place.isValid() ? Place.getLine() : 1;
-  }
-
-  void variable(const Code &Declaration) {
-    Variables.push_back(c::statements("  $0;\n", Declaration));
-  }
-  /// Appends statements to the current line.
-  template <typename... Ts> void add(const char *Form, const Ts &...Parts) {
-    Body.append({c::statements(Form, Parts...), " "});
-    IsInLine = true;
-  }
-  /// Appends a statement and ends the line.
-  void line(const Code &Step) {
-    Body.push_back(c::statements("  $0;\n", Step));
-    IsInLine = false;
-  }
-  Code assumption(const Code &Condition) {
-    Before.add("extern void __VERIFIER_assume(int);");
-    return c::assume(Condition);
-  }
-  void assume(const Code &Condition) { add("$0;", assumption(Condition)); }
-
-  void mark(const Twine &Name, unsigned At = 1) {
-    Body.append({std::exchange(IsInLine, false) ? "\n" : "",
-                 modelLineMarker(Name, At)});
-  }
-  /// Emits a line marker so that the nondeterministic values read next are
-  /// reported as values of the object named \p Text. If \p Text is empty, they
-  /// count as internal choices of the harness.
-  void attributeInputsTo(StringRef Text) {
-    mark(":" + Text + "@" + File, Line);
-  }
-  /// Appends the statement \p Step, which initializes the object \p Text.
-  void addInitialization(StringRef Text, const Code &Step) {
-    attributeInputsTo(Text);
-    add("$0;", Step);
-    attributeInputsTo("");
-  }
-  /// Records that a proof rests on \p Assumption.
-  void require(const ModelAssumption &Assumption) {
-    variable(c::quote("enum { $0 }", Assumption.Enumerator));
-  }
-  /// Records that the harness omits some inputs here, for the reason \p Reason.
-  void markIncomplete(const Twine &Reason) {
-    mark("!" + Reason);
-    line({});
-    attributeInputsTo("");
-  }
-
-  Code text(StringRef Name) const {
-    return c::statements("$0$1int $4(void) {\n$2$3  return 0;\n}\n",
-                         modelLineMarker("entry"), Before.text(),
-                         c::paste(Variables), c::paste(Body), Name);
-  }
-  size_t size() const { return Body.size(); }
-
-  ModelDeclarations Before;
-
-private:
-  std::string File; ///< The location of the entry function.
-  unsigned Line;
-  Codes Variables, Body;
-  bool IsInLine = false;
-};
 
 class Main {
 public:
@@ -195,6 +123,10 @@ public:
   Code write(const FunctionDecl &F) {
     const Codes Given = makeArguments(F, "__entry_");
     havocGlobals("");
+    if (Usage.Errno)
+      Out.addInitialization("errno",
+                            c::quote("*$0() = $1", Usage.Errno->getName(),
+                                     Out.Before.input("int", "int")));
     for (Pointer &P : Inputs.Pointers)
       if ((P.MayBeEmpty =
                !P.Count.empty() && llvm::is_contained(E.Bounded, P.S.Text)))
@@ -212,7 +144,11 @@ public:
 
     if (Sizes)
       Out.require(BoundedArguments);
-    if (Usage.WritesThroughPointer && mayViewAnotherType(F))
+    if (Usage.HasMutableLiteral)
+      Out.markIncomplete(
+          "only the initial value of a compound literal is checked");
+    if (Usage.ComparesAddress ||
+        (Usage.WritesThroughPointer && mayViewAnotherType(F)))
       Out.require(DisjointArguments);
     if (E.ChecksLeaks && Usage.MayDropPointer && HasStoredPointer)
       Out.require(SharedBlocks);
@@ -406,6 +342,7 @@ private:
     if (IsCounted) {
       Count = c::quote("__entry_size_$0", ++Sizes);
       Out.variable(c::quote("unsigned long $0 = 0", Count));
+      Movable.insert(Count.str());
       if (S.Depth < 2)
         Inputs.Pointers.back().Count = Count;
     }
@@ -426,6 +363,11 @@ private:
               Out.Before.choice(), S.LValue, as(T, Other.LValue));
       if (IsCounted) {
         chooseCount(Count, OtherCount);
+        // Either pointer may be the one that lies further on.
+        if (Movable.count(OtherCount.str()))
+          Out.add("if ($0) { unsigned long __entry_all = $1; $2 += $1 - $3; $1 "
+                  "= $3; $3 = __entry_all; } else",
+                  Out.Before.choice(), OtherCount, Other.LValue, Count);
         Out.add("$0 += $1 - $2;", S.LValue, OtherCount, Count);
       }
       Out.add("__entry_shares = 1; } else");
@@ -610,6 +552,8 @@ private:
   unsigned Objects = 0, Sizes = 0, ObjectLimit = MaxObjects;
   Codes Blocks;
   std::vector<std::string> ParameterNames;
+  llvm::StringSet<>
+      Movable; ///< The counts of the pointers that the harness has set.
   /// An input other than a parameter is a pointer.
   bool HasStoredPointer = false;
   Arguments Inputs;

@@ -75,6 +75,10 @@ public:
     return true;
   }
   bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->isEqualityOp())
+      Found.ComparesAddress |=
+          isOuterAddress(*E->getLHS()) != isOuterAddress(*E->getRHS()) &&
+          !isNull(*E->getLHS()) && !isNull(*E->getRHS());
     if (E->isAssignmentOp())
       noteStore(*E->getLHS(),
                 E->getOpcode() == BO_Assign && !movesWithinBlock(*E));
@@ -86,6 +90,12 @@ public:
           !E->getRHS()->getType()->isPointerType())
         noteBackwardIndex(E->getLHS()->getType());
     }
+    return true;
+  }
+  bool VisitStmt(Stmt *S) override {
+    if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(S))
+      Found.HasMutableLiteral |=
+          Literal->isFileScope() && !Literal->getType().isConstant(Context);
     return true;
   }
   bool VisitUnaryOperator(UnaryOperator *E) override {
@@ -103,6 +113,8 @@ public:
       noteExtent(*Argument, 0);
       noteArgument(*Argument, F);
     }
+    if (F && has(*F, Trait::ReturnsErrnoAddress))
+      Found.Errno = F;
     if (!F || F->hasBody())
       return true;
     const External Does = externalOf(*F);
@@ -149,6 +161,18 @@ public:
   }
 
 private:
+  bool isNull(const Expr &E) const {
+    return E.IgnoreParenCasts()->isNullPointerConstant(
+        const_cast<ASTContext &>(Context), Expr::NPC_NeverValueDependent);
+  }
+  /// Returns true if \p E is the address of something that is not local.
+  static bool isOuterAddress(const Expr &E) {
+    const Expr *Plain = E.IgnoreParenCasts();
+    const Expr *Object =
+        Plain->getType()->isArrayType() ? Plain : addressedBy(*Plain);
+    const VarDecl *V = Object ? variableOf(Object) : nullptr;
+    return V ? V->hasGlobalStorage() : Object && rootOf(Object).Pointer;
+  }
   /// Returns true for `p = p + n`.
   static bool movesWithinBlock(const BinaryOperator &Assignment) {
     const auto *Sum =
@@ -172,9 +196,7 @@ private:
     if (Callee && !hasOwnBody(*Callee))
       ForLibrary.insert(&Argument);
     if (To.isNull() || To.isConstQualified() || To->isFunctionType() ||
-        (Callee && hasOwnBody(*Callee)) ||
-        Argument.IgnoreParenCasts()->isNullPointerConstant(
-            const_cast<ASTContext &>(Context), Expr::NPC_NeverValueDependent))
+        (Callee && hasOwnBody(*Callee)) || isNull(Argument))
       return;
     const Expr *Plain = Argument.IgnoreParenCasts();
     if (!Callee) {

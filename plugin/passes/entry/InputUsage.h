@@ -64,6 +64,12 @@ struct InputUsage {
   bool MayDropPointer = false;
   /// True if they may pass a callback memory that they can also read.
   bool MayLendMemory = false;
+  /// True if they test whether a pointer equals the address of a member or a global.
+  bool ComparesAddress = false;
+  /// True if they use a static compound literal that may have been modified.
+  bool HasMutableLiteral = false;
+  /// The function that returns the address of errno, if they use it.
+  const clang::FunctionDecl *Errno = nullptr;
   /// The lengths of the arrays that the code indexes.
   std::set<uint64_t> Lengths;
   /// How many elements the code may expect behind a pointer: the constants that it

@@ -229,7 +229,18 @@ bool holdsForNull(const Expr *Condition, ASTContext &Context) {
 
 /// Returns true if \p Condition compares two variable numbers, as `used <= size` does.
 bool statesInvariant(const Expr *Condition, const ASTContext &Context) {
-  const auto *B = dyn_cast<BinaryOperator>(Condition->IgnoreParenCasts());
+  Condition = Condition->IgnoreParenCasts();
+  if (const auto *Not = dyn_cast<UnaryOperator>(Condition))
+    return Not->getOpcode() == UO_LNot &&
+           statesInvariant(Not->getSubExpr(), Context);
+  const auto *B = dyn_cast<BinaryOperator>(Condition);
+  // In `p && used < size`, the failure of the first part is an excuse.
+  if (B && B->isLogicalOp())
+    return !B->isEvaluatable(Context) &&
+           llvm::all_of(B->children(), [&](const Stmt *Part) {
+             return cast<Expr>(Part)->isEvaluatable(Context) ||
+                    statesInvariant(cast<Expr>(Part), Context);
+           });
   const auto IsVariable = [&](const Expr *E) {
     return E->getType()->isArithmeticType() && !E->isEvaluatable(Context) &&
            !containsNode<CallExpr>(E);

@@ -30,6 +30,7 @@ constexpr struct {
     {"__MODEL_HAS_NO_HANDLERS", {"signal", "sigaction", "sigset"}},
     {"__MODEL_HAS_NO_VARIABLES", {"setenv", "putenv", "getenv"}},
     {"__MODEL_HAS_NO_ERROR_HOOK", {"error_print_progname"}},
+    {"__MODEL_HAS_ONE_PROCESS", {"fork", "vfork", "daemon"}},
     {"__MODEL_HAS_NO_ZONE", {"tzname", "__tzname"}},
     {"__MODEL_ASKS_FOR_NO_ERROR", {"ferror", "ferror_unlocked"}},
     {"__MODEL_IGNORES_ERRNO", {"__errno_location", "__errno", "errno"}},
@@ -238,6 +239,18 @@ bool lendsOnlyStaticBuffers(ASTContext &Context) {
   });
 }
 
+/// Whether \p S copies a whole directory entry, or takes its size.
+bool usesWholeEntry(const Stmt *S) {
+  QualType T;
+  if (const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(S))
+    T = Size->getTypeOfArgument();
+  else if (const auto *Load = dyn_cast<CastExpr>(S);
+           Load && Load->getCastKind() == CK_LValueToRValue)
+    T = Load->getType();
+  const RecordDecl *Record = T.isNull() ? nullptr : T->getAsRecordDecl();
+  return Record && compat::startsWith(Record->getName(), "dirent");
+}
+
 bool isNameOfZone(const Stmt *S) {
   const auto *M = dyn_cast<MemberExpr>(S);
   return M && M->getMemberDecl()->getIdentifier() &&
@@ -337,6 +350,8 @@ std::vector<std::string> macrosForModels(ASTContext &Context, bool IsWhole) {
     Macros.push_back("__MODEL_READS_LISTS");
   if (countIn(Context, isNameOfZone))
     Macros.push_back("__MODEL_READS_ZONE_NAMES");
+  if (countIn(Context, usesWholeEntry))
+    Macros.push_back("__MODEL_COPIES_ENTRIES");
   if (lendsOnlyStaticBuffers(Context))
     Macros.push_back("__MODEL_BUFFERS_STAY");
   if (observesPermutation(Context))

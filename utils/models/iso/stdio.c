@@ -71,6 +71,7 @@ static FILE *open_stream(const char *name, const char *mode) {
     __model_fail(0);
     return 0;
   }
+  MAY_SET_ERRNO();
   begin(s, name, mode);
   return (FILE *)s;
 }
@@ -110,7 +111,8 @@ static long remaining(struct stream *s) {
   if (s->at > __model_input_size / 2 && !s->has_ended)
     s->at = s->has_size = 0;
 #endif
-  if (!s->has_size) {
+  /* A write through the descriptor bypasses the stream. */
+  if (!s->has_size || (s->has_number && s->is_output)) {
     s->has_size = 1;
     s->size = s->at + __model_within(0, __model_input_size - s->at);
   }
@@ -466,6 +468,8 @@ static size_t read_all(void *to, size_t size, size_t count, FILE *f) {
   size_t all = size * count;
   if (all == 0)
     return 0;
+  /* For a large block, glibc reads again although the stream has ended. */
+  ((struct stream *)f)->has_size &= !((struct stream *)f)->has_ended;
   size_t got = read_bytes((struct stream *)f, to, all);
   return got == all ? count : got / size;
 }
@@ -634,6 +638,9 @@ size_t fwrite_unlocked(const void *from, size_t size, size_t count, FILE *f) {
 static int flush_stream(FILE *f) {
   if (f)
     check_not_closed((struct stream *)f);
+#ifndef __MODEL_GETS_NOTHING_BACK
+  BEYOND(f && ((struct stream *)f)->pushback_count, fflush_after_ungetc);
+#endif
   return f && flush_memstream((struct stream *)f) ? EOF : written_on(f, 0);
 }
 int fflush(FILE *f) { return flush_stream(f); }

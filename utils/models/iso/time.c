@@ -17,6 +17,9 @@ clock_t clock(void) {
   enum { __model_most_seconds = 1 << 30 };
   if (sizeof used < 8)
     return __VERIFIER_nondet_long();
+#ifndef __MODEL_HAS_ONE_PROCESS /* A child starts at 0. */
+  used = 0;
+#endif
   used = __model_within(used, (long)(__model_most_seconds * 1000000LL));
   return used;
 }
@@ -253,15 +256,20 @@ static int read_clock(struct timespec *to) {
   return read_steady(&first, to);
 }
 int clock_gettime(clockid_t id, struct timespec *to) {
-  static struct timespec steady, of_process, raw, coarse, since_boot;
+  static struct timespec steady, raw, coarse, since_boot;
+#ifdef __MODEL_HAS_ONE_PROCESS
+  static struct timespec of_process;
   static _Thread_local struct timespec of_thread;
+#endif
   switch (id) {
   case CLOCK_MONOTONIC:
     return read_steady(&steady, to);
+#ifdef __MODEL_HAS_ONE_PROCESS
   case CLOCK_PROCESS_CPUTIME_ID:
     return read_steady(&of_process, to);
   case CLOCK_THREAD_CPUTIME_ID:
     return read_steady(&of_thread, to);
+#endif
   case CLOCK_MONOTONIC_RAW:
     return read_steady(&raw, to);
   case CLOCK_MONOTONIC_COARSE:

@@ -30,6 +30,9 @@ static struct dirent *next(DIR *d) {
   (void)*(char *)f;
   if (__VERIFIER_nondet_bool())
     return __VERIFIER_nondet_bool() ? __model_nothing() : 0;
+#ifdef __MODEL_COPIES_ENTRIES /* A real entry ends after its name. */
+  BEYOND(1, a_copy_of_a_whole_directory_entry);
+#endif
   __model_took();
   fill(&f->entry);
   return &f->entry;

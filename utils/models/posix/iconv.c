@@ -13,6 +13,9 @@ size_t iconv(iconv_t with, char **__restrict from, size_t *__restrict from_size,
              char **__restrict to, size_t *__restrict to_size) {
   (void)*(char *)with;
   if (from && *from) {
+    (void)*to_size;
+    if (!*to) /* Input needs a buffer for the output. */
+      (void)**to;
     const size_t read = (size_t)__model_within(
         0, (long)(*from_size < (size_t)-1 / 2 ? *from_size : (size_t)-1 / 2));
     __model_reads(*from, read);

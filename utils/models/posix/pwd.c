@@ -19,19 +19,22 @@ static char *text(char *to, size_t capacity) {
     static char kept[longest]; \
     text(kept, longest);       \
   })
-static struct passwd *user(void) {
-  static struct passwd entry;
-  MAY_SET_ERRNO();
-  if (__VERIFIER_nondet_bool()) /* A missing entry is no error, so errno may be 0. */
-    return 0;
-  entry = (struct passwd){.pw_uid = __VERIFIER_nondet_uint(), .pw_gid = __VERIFIER_nondet_uint()};
-  entry.pw_name = STATIC_STRING(), entry.pw_passwd = STATIC_STRING(),
-  entry.pw_gecos = STATIC_STRING(), entry.pw_dir = STATIC_STRING(),
-  entry.pw_shell = STATIC_STRING();
-  return &entry;
+/* A macro, because each function has an entry and strings of its own. */
+#define RETURN_USER()                                                                              \
+  static struct passwd entry;                                                                      \
+  MAY_SET_ERRNO();                                                                                 \
+  if (__VERIFIER_nondet_bool()) /* A missing entry is no error, so errno may be 0. */              \
+    return 0;                                                                                      \
+  entry = (struct passwd){.pw_uid = __VERIFIER_nondet_uint(), .pw_gid = __VERIFIER_nondet_uint()}; \
+  entry.pw_name = STATIC_STRING(), entry.pw_passwd = STATIC_STRING();                              \
+  entry.pw_gecos = STATIC_STRING(), entry.pw_dir = STATIC_STRING();                                \
+  entry.pw_shell = STATIC_STRING();                                                                \
+  return &entry
+struct passwd *getpwnam(const char *name) {
+  READS_STRING(name);
+  RETURN_USER();
 }
-struct passwd *getpwnam(const char *name) { return READS_STRING(name), user(); }
-struct passwd *getpwuid(uid_t id) { return user(); }
+struct passwd *getpwuid(uid_t id) { RETURN_USER(); }
 static int user_into(struct passwd *to, char *strings, size_t size, struct passwd **result) {
   *result = 0;
   MAY_SET_ERRNO();
@@ -57,21 +60,23 @@ int getpwuid_r(uid_t id, struct passwd *__restrict to, char *__restrict strings,
   return user_into(to, strings, size, result);
 }
 
-static struct group *group(void) {
-  static struct group entry;
-  static char *members[3];
-  MAY_SET_ERRNO();
-  if (__VERIFIER_nondet_bool()) /* A missing entry is no error, so errno may be 0. */
-    return 0;
-  HAS_SHORT_LISTS();
-  members[0] = __VERIFIER_nondet_bool() ? STATIC_STRING() : 0;
-  members[1] = members[0] && __VERIFIER_nondet_bool() ? STATIC_STRING() : 0;
-  entry = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = members};
-  entry.gr_name = STATIC_STRING(), entry.gr_passwd = STATIC_STRING();
-  return &entry;
+#define RETURN_GROUP()                                                                \
+  static struct group entry;                                                          \
+  static char *members[3];                                                            \
+  MAY_SET_ERRNO();                                                                    \
+  if (__VERIFIER_nondet_bool()) /* A missing entry is no error, so errno may be 0. */ \
+    return 0;                                                                         \
+  HAS_SHORT_LISTS();                                                                  \
+  members[0] = __VERIFIER_nondet_bool() ? STATIC_STRING() : 0;                        \
+  members[1] = members[0] && __VERIFIER_nondet_bool() ? STATIC_STRING() : 0;          \
+  entry = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = members};      \
+  entry.gr_name = STATIC_STRING(), entry.gr_passwd = STATIC_STRING();                 \
+  return &entry
+struct group *getgrnam(const char *name) {
+  READS_STRING(name);
+  RETURN_GROUP();
 }
-struct group *getgrnam(const char *name) { return READS_STRING(name), group(); }
-struct group *getgrgid(gid_t id) { return group(); }
+struct group *getgrgid(gid_t id) { RETURN_GROUP(); }
 int getgrouplist(const char *name, gid_t first, gid_t *to, int *size) {
   READS_STRING(name), MAY_SET_ERRNO();
   const int count = (int)__model_within(1, 65536), capacity = *size;
