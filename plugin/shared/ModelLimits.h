@@ -83,7 +83,7 @@ constexpr ModelAssumption DisjointArguments = {
     ModelAssumption::Program};
 constexpr ModelAssumption SharedBlocks = {
     "__model_shared_blocks", "shared-blocks",
-    "no pointer that it overwrites is the last one to a block",
+    "no pointer that it overwrites or frees is the last one to a block",
     ModelAssumption::Program};
 
 constexpr ModelAssumption ModelAssumptions[] = {

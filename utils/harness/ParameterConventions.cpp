@@ -6,6 +6,7 @@
 #include "passes/entry/Conditions.h"
 #include "shared/ModelLimits.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/Support/Path.h"
 
@@ -50,6 +51,39 @@ const ParmVarDecl *findBoundParameter(const FunctionDecl &F, unsigned I) {
   return I == 1 && IsLength(0) ? F.getParamDecl(0) : nullptr;
 }
 
+/// Returns false if \p P is text, or if its size may depend on another parameter of \p F.
+bool mayHaveFixedSize(const ParmVarDecl &P, const FunctionDecl &F) {
+  const QualType To = P.getType()->getPointeeType();
+  const auto *Alias = To->getAs<TypedefType>();
+  if (F.getASTContext().hasSameUnqualifiedType(To, F.getASTContext().CharTy) ||
+      (Alias && Alias->getDecl()->getName() == "wchar_t") ||
+      P.getOriginalType()->isVariableArrayType())
+    return false;
+  return llvm::none_of(F.parameters(), [&](const ParmVarDecl *Length) {
+    return Length->getType()->isIntegerType() && suggestsLength(*Length) &&
+           llvm::none_of(F.parameters(), [&](const ParmVarDecl *Other) {
+             return Other->getType()->isPointerType() &&
+                    findBoundParameter(F, Other->getFunctionScopeIndex()) ==
+                        Length;
+           });
+  });
+}
+
+/// Returns true if \p F expects \p P to be null at times: it has an `if (P)` without an `else`.
+bool isOptional(const ParmVarDecl &P, const FunctionDecl &F) {
+
+  return anyIn(F.getBody(), [&](const Stmt *S) {
+    const auto *If = dyn_cast<IfStmt>(S);
+    const Expr *Tested = If ? If->getCond()->IgnoreParenImpCasts() : nullptr;
+    if (const auto *B = dyn_cast_or_null<BinaryOperator>(Tested);
+        B && B->getOpcode() == BO_NE &&
+        B->getRHS()->isNullPointerConstant(F.getASTContext(),
+                                           Expr::NPC_NeverValueDependent))
+      Tested = B->getLHS()->IgnoreParenImpCasts();
+    return Tested && namedVariable(Tested) == &P && !If->getElse();
+  });
+}
+
 } // namespace
 
 bool hasUnknownCallers(const FunctionDecl &F) {
@@ -74,7 +108,8 @@ llvm::json::Object describeParameterConventions(const FunctionDecl &F,
     const std::string Name = P->getNameAsString();
     if (!P->getType()->isPointerType())
       continue;
-    Admissible.push_back(nonNullCondition(Name));
+    if (!isOptional(*P, F))
+      Admissible.push_back(nonNullCondition(Name));
     const ParmVarDecl *Bound =
         findBoundParameter(F, P->getFunctionScopeIndex());
     if (Bound) {
@@ -90,10 +125,7 @@ llvm::json::Object describeParameterConventions(const FunctionDecl &F,
                         : 0;
            Size; --Size)
         Admissible.push_back(extentCondition(Twine(Size), Name));
-      // Text has no fixed size.
-      if (!HasStatedSize && !Declared &&
-          !F.getASTContext().hasSameUnqualifiedType(
-              P->getType()->getPointeeType(), F.getASTContext().CharTy))
+      if (!HasStatedSize && !Declared && mayHaveFixedSize(*P, F))
         Admissible.push_back(extentCondition("*", Name));
     }
     // Several pointers may share a length, as in memcpy().

@@ -10,6 +10,7 @@
 #include "support/ModelCode.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
+#include "llvm/ADT/EquivalenceClasses.h"
 
 using namespace clang;
 
@@ -28,7 +29,10 @@ struct Footprint {
   bool MayEnd = false;  ///< It may end the program.
   bool MayFail = false; ///< It has an operation that may be undefined.
 
+  llvm::SmallPtrSet<const VarDecl *, 4> Named; ///< By the expression itself.
+
   void join(const Footprint &Other) {
+    Named.insert(Other.Named.begin(), Other.Named.end());
     ReadsErrno |= Other.ReadsErrno;
     SetsErrno |= Other.SetsErrno;
     MayEnd |= Other.MayEnd;
@@ -89,6 +93,7 @@ public:
       if (Counts(I))
         forEachIn(Unit.Functions[I].Decl->getBody(), [&](const Stmt *S) {
           addOwn(*S, /*ForCaller=*/true, Own[I]);
+          relateVariables(*S);
         });
     ByComponent = Graph.summarize(Own);
     for (Current = 0; Current < Own.size() && !Found; ++Current)
@@ -160,6 +165,9 @@ private:
           (A.Type->isSignedIntegerType() && !alwaysFits(A, Unit.Context)) ||
           ((A.Kind == ArithKind::Div || A.Kind == ArithKind::Rem) &&
            !A.Right->isEvaluatable(Unit.Context));
+    if (const auto *B = dyn_cast<BinaryOperator>(&S);
+        B && (B->isShiftOp() || B->isShiftAssignOp()))
+      To.MayFail |= !B->getRHS()->isEvaluatable(Unit.Context);
     if (const auto *Load = dyn_cast<CastExpr>(&S);
         Load && Load->getCastKind() == CK_LValueToRValue) {
       const Expr *Pointer = rootOf(Load->getSubExpr()).Pointer;
@@ -212,6 +220,37 @@ private:
                         [&](auto *F) { return B.Stateful.count(F); });
   }
 
+  /// Returns true if \p A may exit for just the values for which \p B fails, as in
+  /// `f(checked(n), 100 / n)`.
+  bool mayGuard(const Footprint &A, const Footprint &B) const {
+    return A.MayEnd && B.MayFail &&
+           (overlap(A.Reads, B.Reads) ||
+            llvm::any_of(A.Named, [&](const VarDecl *One) {
+              return llvm::any_of(B.Named, [&](const VarDecl *Other) {
+                return Related.isEquivalent(One, Other);
+              });
+            }));
+  }
+
+  /// Relates each variable that \p S assigns to those from which it gets its value.
+  void relateVariables(const Stmt &S) {
+    const auto Relate = [&](const VarDecl *V, const Expr *Value) {
+      if (V)
+        forEachOutsideSizeof(Value, [&](const Stmt *Each) {
+          if (const VarDecl *From = isa<DeclRefExpr>(Each)
+                                        ? namedVariable(cast<Expr>(Each))
+                                        : nullptr)
+            Related.unionSets(V->getCanonicalDecl(), From);
+        });
+    };
+    if (const auto *B = dyn_cast<BinaryOperator>(&S); B && B->isAssignmentOp())
+      Relate(namedVariable(B->getLHS()), B->getRHS());
+    if (const auto *Decls = dyn_cast<DeclStmt>(&S))
+      for (const Decl *D : Decls->decls())
+        if (const auto *V = dyn_cast<VarDecl>(D))
+          Relate(V, V->getInit());
+  }
+
   /// Returns the footprint of \p S, and sets Found if a part of it depends on the order.
   Footprint check(const Stmt *S) {
     Footprint All;
@@ -221,19 +260,26 @@ private:
       return check(Generic->getResultExpr());
     forAllChildren(S, [&](const Stmt *Child) {
       const Footprint Own = check(Child);
-      // In `f(checked(n), 100 / n)`, the first argument guards the second only for Clang.
-      const bool IsGuarded = isa<CallExpr>(S) && All.MayEnd && Own.MayFail &&
-                             overlap(All.Reads, Own.Reads);
       if (!Found && hasUnsequencedOperands(*S) &&
-          (IsGuarded || conflict(All, Own)))
+          (conflict(All, Own) || mayGuard(All, Own) || mayGuard(Own, All)))
         Found = cast<Expr>(S);
       All.join(Own);
     });
     if (!Found && modifiesTwice(*S))
       Found = cast<Expr>(S);
     addOwn(*S, /*ForCaller=*/false, All);
-    if (const auto *Call = dyn_cast<CallExpr>(S))
+    if (const VarDecl *V =
+            isa<DeclRefExpr>(S) ? namedVariable(cast<Expr>(S)) : nullptr)
+      All.Named.insert(V);
+    if (const auto *Call = dyn_cast<CallExpr>(S)) {
+      const bool Ended = All.MayEnd;
       All.join(ByComponent[Graph.componentOf(Graph.nodeOf(*Call))]);
+      // A wrapper of the allocator exits for lack of memory, not to reject a value.
+      if (Blocks.holdsOne(Call))
+        All.MayEnd = Ended;
+    }
+    if (!isa<Expr>(S))
+      All.Named.clear();
     return All;
   }
 
@@ -241,6 +287,7 @@ private:
   const CallGraph &Graph;
   PointsTo Pointers;
   NewBlocks Blocks;
+  llvm::EquivalenceClasses<const VarDecl *> Related;
   std::vector<Footprint> ByComponent;
   unsigned Current = 0; ///< The function that is being checked.
   const Expr *Found = nullptr;

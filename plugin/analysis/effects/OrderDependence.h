@@ -10,8 +10,8 @@
 // writes what another one accesses. A function's own variables and the blocks
 // that it allocates do not count for its callers.
 //
-// It also matters if one operand reads errno and another may set it, or if an argument may
-// exit and a later one, which reads the same object, may fail.
+// It also matters if one operand reads errno and another may set it, or if one may
+// exit and another, which reads the same object or a variable derived from it, may fail.
 //
 // The result over-approximates, except for the order of input and of output.
 // EvalOrderHazards.h serves another purpose: it makes a

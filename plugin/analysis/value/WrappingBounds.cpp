@@ -4,6 +4,7 @@
 #include "analysis/value/WrappingBounds.h"
 #include "analysis/value/SimpleTermination.h"
 #include "support/ast/Children.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/ASTContext.h"
 
 using namespace clang;
@@ -102,9 +103,12 @@ const Expr *stepOf(const Expr *Counter, const Stmt &Loop) {
   return Step;
 }
 
-/// Returns the variable, member or function whose value \p E is, or null.
-const Decl *sourceOf(const Expr *E) {
+/// Returns the variable, member or function whose value \p E is, or null. The unit
+/// stands for all other memory.
+const Decl *sourceOf(const Expr *E, const ASTContext &Context) {
   E = E->IgnoreParens();
+  if (!isa<MemberExpr>(E) && selectionOf(E))
+    return Context.getTranslationUnitDecl();
   if (const auto *Call = dyn_cast<CallExpr>(E))
     return Call->getDirectCallee() ? Call->getDirectCallee()->getDefinition()
                                    : nullptr;
@@ -166,12 +170,15 @@ private:
     if (isa<WhileStmt, DoStmt, ForStmt>(S) && !InLoop.count(&S))
       forEachIn(&S, [&](const Stmt *Each) { InLoop.insert(Each); });
     addGuards(S);
-    if (const Expr *Target = targetOf(&S); Target && sourceOf(Target)) {
+    if (const Expr *Object = addressedBy(S); Object && namedVariable(Object))
+      Addressed.insert(namedVariable(Object));
+    if (const Expr *Target = targetOf(&S);
+        Target && sourceOf(Target, Context)) {
       if (const auto *B = dyn_cast<BinaryOperator>(&S);
           B && B->getOpcode() == BO_Assign)
-        Definitions[sourceOf(Target)].push_back(B->getRHS());
+        Definitions[sourceOf(Target, Context)].push_back(B->getRHS());
       else if (namedVariable(Target) && !InLoop.count(&S))
-        Definitions[sourceOf(Target)].push_back(cast<Expr>(&S));
+        Definitions[sourceOf(Target, Context)].push_back(cast<Expr>(&S));
     }
     if (const auto *Decls = dyn_cast<DeclStmt>(&S))
       for (const Decl *D : Decls->decls())
@@ -186,8 +193,8 @@ private:
         Return && Return->getRetValue())
       Definitions[&In].push_back(Return->getRetValue());
     const auto *Call = dyn_cast<CallExpr>(&S);
-    if (const auto *F =
-            cast_or_null<FunctionDecl>(Call ? sourceOf(Call) : nullptr))
+    if (const auto *F = cast_or_null<FunctionDecl>(
+            Call ? sourceOf(Call, Context) : nullptr))
       for (const auto [Parameter, Argument] :
            llvm::zip(F->parameters(), Call->arguments()))
         Definitions[Parameter].push_back(Argument);
@@ -272,25 +279,26 @@ private:
     return Found;
   }
 
-  /// Returns true if \p Loop increments \p Counter, which may exceed \p Bound at first.
+  /// Returns true if \p Loop may step \p Counter away from \p Bound.
   bool mayStartBeyond(const Expr &Counter, const Expr &Bound,
                       const Stmt &Loop) {
     const auto *Step = dyn_cast_or_null<UnaryOperator>(stepOf(&Counter, Loop));
     Interval Limit;
-    if (!Step || !Step->isIncrementOp() || !isWide(*Step) ||
-        !intervalOf(&Bound, Context, Limit, Known))
+    if (!Step || !isWide(*Step) || !intervalOf(&Bound, Context, Limit, Known) ||
+        (Step->isDecrementOp() && Limit.High.isZero()))
       return false;
-    const Decl *V = sourceOf(Step->getSubExpr());
+    const Decl *V = sourceOf(Step->getSubExpr(), Context);
     SmallVector<const Expr *, 2> Starts = Definitions.lookup(V);
     if (const auto *For = dyn_cast<ForStmt>(&Loop))
       if (const auto *Init = dyn_cast_or_null<BinaryOperator>(For->getInit());
           Init && Init->getOpcode() == BO_Assign &&
-          sourceOf(Init->getLHS()) == V)
+          sourceOf(Init->getLHS(), Context) == V)
         Starts = {Init->getRHS()};
     return Starts.empty() || llvm::any_of(Starts, [&](const Expr *Start) {
              Interval First;
              return !intervalOf(Start, Context, First, Known) ||
-                    First.High.sgt(Limit.Low);
+                    (Step->isIncrementOp() ? First.High.sgt(Limit.Low)
+                                           : First.Low.slt(Limit.High));
            });
   }
 
@@ -300,7 +308,7 @@ private:
   }
   bool mayStartAtZero(const Expr &Counter) const {
     const SmallVector<const Expr *, 2> Starts =
-        Definitions.lookup(sourceOf(&Counter));
+        Definitions.lookup(sourceOf(&Counter, Context));
     return Starts.empty() || llvm::any_of(Starts, [&](const Expr *Start) {
              return mayBeZero(Start);
            });
@@ -362,12 +370,15 @@ private:
     if (const auto *Choice = dyn_cast<ConditionalOperator>(E))
       return mayHaveWrapped(Choice->getTrueExpr()) ||
              mayHaveWrapped(Choice->getFalseExpr());
-    const Decl *V = sourceOf(E);
+    const Decl *V = sourceOf(E, Context);
     if (const auto [Old, IsNew] = Wrapped.try_emplace(V, false); !V || !IsNew)
       return Old->second;
-    const bool Has =
-        llvm::any_of(Definitions.lookup(V),
-                     [&](const Expr *Value) { return mayHaveWrapped(Value); });
+    SmallVector<const Expr *, 2> Values = Definitions.lookup(V);
+    if (Addressed.count(V))
+      llvm::append_range(Values,
+                         Definitions.lookup(Context.getTranslationUnitDecl()));
+    const bool Has = llvm::any_of(
+        Values, [&](const Expr *Value) { return mayHaveWrapped(Value); });
     return Wrapped[V] = Has;
   }
 
@@ -383,6 +394,7 @@ private:
   llvm::DenseMap<const Decl *, SmallVector<const Expr *, 2>> Definitions;
   llvm::DenseMap<const Decl *, bool> Wrapped;
   llvm::DenseSet<const Stmt *> InLoop, Guarded;
+  llvm::DenseSet<const Decl *> Addressed;
   SmallVector<const Expr *, 8> Enclosing; ///< The tests of the enclosing loops.
 };
 

@@ -6,13 +6,13 @@
 //
 // This analysis finds the unsigned bounds of 32 or more bits that may be a
 // negative number in disguise: a difference, or a converted signed value, also
-// through variables, parameters, members and results. It also finds the counters
+// through variables, parameters, memory and results. It also finds the counters
 // that may start beyond their bound: `do ... while (--n)`, or `i != n` from i > n.
 // Intervals rule these out, and so do a test `a > b` before `a - b` and the condition `i < n` of an enclosing loop
 // for `n - i - 1`.
 //
-// It does not follow a value through other memory, a compound assignment to a member
-// or a difference of pointers. The loop prover has its own, relational test
+// It does not follow a value through a compound assignment to memory, a copy of
+// bytes or a difference of pointers. The loop prover has its own, relational test
 // (engines/loops/analysis/WrapAround.h).
 //
 //===----------------------------------------------------------------------===//

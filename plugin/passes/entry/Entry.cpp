@@ -148,9 +148,10 @@ public:
       Out.markIncomplete(
           "only the initial value of a compound literal is checked");
     if (Usage.ComparesAddress ||
-        (Usage.WritesThroughPointer && mayViewAnotherType(F)))
+        (Usage.NoticesOverlap && mayViewAnotherType(F)))
       Out.require(DisjointArguments);
-    if (E.ChecksLeaks && Usage.MayDropPointer && HasStoredPointer)
+    if (E.ChecksLeaks && Usage.MayDropPointer &&
+        (!StoredPointees.empty() || Usage.MayFree))
       Out.require(SharedBlocks);
 
     Out.mark("entry");
@@ -197,16 +198,10 @@ private:
                : Pointer;
   }
 
-  /// Returns true if a parameter of \p F may point into an input of another type, which
-  /// the harness does not try.
+  /// Returns true if an input may point into one of another type, which the harness
+  /// does not try. A member that points to bytes counts as owning them.
   bool mayViewAnotherType(const FunctionDecl &F) const {
-    return llvm::any_of(F.parameters(), [&](const ParmVarDecl *P) {
-      const QualType View = typeOf(*P)->getPointeeType();
-      if (View.isNull() || View->isFunctionType() ||
-          P->getType().isRestrictQualified() ||
-          (View->isVoidType() &&
-           (!Usage.isIndexed(View) || !Usage.getCastPointee(*P).isNull())))
-        return false;
+    const auto MayView = [&](QualType View) {
       return llvm::any_of(ByType, [&](const auto &Each) {
         const QualType Whole(Each.first, 0);
         return !Each.second.empty() && !Whole->isFunctionType() &&
@@ -214,7 +209,21 @@ private:
                !Context.hasSameUnqualifiedType(View, Whole) &&
                Usage.canView(View, Whole, Context);
       });
-    });
+    };
+    return llvm::any_of(StoredPointees,
+                        [&](QualType View) {
+                          return !View->isVoidType() && !View->isCharType() &&
+                                 MayView(View);
+                        }) ||
+           llvm::any_of(F.parameters(), [&](const ParmVarDecl *P) {
+             const QualType View = typeOf(*P)->getPointeeType();
+             return !View.isNull() && !View->isFunctionType() &&
+                    !P->getType().isRestrictQualified() &&
+                    (!View->isVoidType() ||
+                     (Usage.isIndexed(View) &&
+                      Usage.getCastPointee(*P).isNull())) &&
+                    MayView(View);
+           });
   }
 
   static bool isNeverNull(const FunctionDecl &F, unsigned I) {
@@ -328,8 +337,8 @@ private:
   void initializePointer(QualType T, const InputPath &S, bool IsNeverNull) {
     const QualType To = T->getPointeeType();
     Out.add("$0 = 0;", S.LValue);
-    HasStoredPointer |=
-        !To->isFunctionType() && !llvm::is_contained(ParameterNames, S.Text);
+    if (!To->isFunctionType() && !llvm::is_contained(ParameterNames, S.Text))
+      StoredPointees.push_back(To);
     if (S.Depth < 2)
       Inputs.Pointers.push_back({S, "", To});
     if (S.Depth >= MaxDepth || Objects >= ObjectLimit)
@@ -554,8 +563,8 @@ private:
   std::vector<std::string> ParameterNames;
   llvm::StringSet<>
       Movable; ///< The counts of the pointers that the harness has set.
-  /// An input other than a parameter is a pointer.
-  bool HasStoredPointer = false;
+               /// The types that inputs other than parameters point to.
+  std::vector<QualType> StoredPointees;
   Arguments Inputs;
   /// The pointer inputs created so far, by canonical pointee type.
   llvm::DenseMap<const Type *, std::vector<Pointer>> ByType;

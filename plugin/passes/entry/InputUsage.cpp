@@ -75,10 +75,12 @@ public:
     return true;
   }
   bool VisitBinaryOperator(BinaryOperator *E) override {
-    if (E->isEqualityOp())
+    if (E->isEqualityOp() && E->getLHS()->getType()->isPointerType() &&
+        !isNull(*E->getLHS()) && !isNull(*E->getRHS())) {
+      Found.NoticesOverlap = true;
       Found.ComparesAddress |=
-          isOuterAddress(*E->getLHS()) != isOuterAddress(*E->getRHS()) &&
-          !isNull(*E->getLHS()) && !isNull(*E->getRHS());
+          isOuterAddress(*E->getLHS()) != isOuterAddress(*E->getRHS());
+    }
     if (E->isAssignmentOp())
       noteStore(*E->getLHS(),
                 E->getOpcode() == BO_Assign && !movesWithinBlock(*E));
@@ -93,6 +95,7 @@ public:
     return true;
   }
   bool VisitStmt(Stmt *S) override {
+    Found.NoticesOverlap |= isa<AtomicExpr>(S);
     if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(S))
       Found.HasMutableLiteral |=
           Literal->isFileScope() && !Literal->getType().isConstant(Context);
@@ -126,7 +129,7 @@ public:
     Found.MayFree |= Does == External::Frees || Does == External::Resizes;
     for (const Expr *Argument : E->arguments())
       if (Does == External::Frees)
-        Released.insert(Argument);
+        noteRelease(*Argument);
       else
         count(Argument->IgnoreParenImpCasts()->getType());
     return true;
@@ -160,6 +163,17 @@ public:
     return true;
   }
 
+  /// Returns true if the code frees a struct, but not what one of its members points to.
+  bool freesLastPointer() const {
+    return llvm::any_of(FreedRecords, [&](const RecordDecl *Record) {
+      return llvm::any_of(Record->fields(), [&](const FieldDecl *Member) {
+        return !Member->getType()->isFunctionPointerType() &&
+               holdsPointer(Member->getType(), Context) &&
+               !FreedMembers.count(Member);
+      });
+    });
+  }
+
 private:
   bool isNull(const Expr &E) const {
     return E.IgnoreParenCasts()->isNullPointerConstant(
@@ -173,6 +187,16 @@ private:
     const VarDecl *V = Object ? variableOf(Object) : nullptr;
     return V ? V->hasGlobalStorage() : Object && rootOf(Object).Pointer;
   }
+  void noteRelease(const Expr &Argument) {
+    Released.insert(&Argument);
+    Found.NoticesOverlap = true;
+    const Expr *Plain = Argument.IgnoreParenCasts();
+    if (const auto *Member = dyn_cast<MemberExpr>(Plain))
+      FreedMembers.insert(Member->getMemberDecl());
+    const QualType To = Plain->getType()->getPointeeType();
+    if (!To.isNull() && To->getAsRecordDecl() && !Blocks.holdsOne(Plain))
+      FreedRecords.insert(To->getAsRecordDecl());
+  }
   /// Returns true for `p = p + n`.
   static bool movesWithinBlock(const BinaryOperator &Assignment) {
     const auto *Sum =
@@ -185,7 +209,7 @@ private:
     const Expr *Pointer = rootOf(&Target).Pointer;
     if (V ? V->hasLocalStorage() : !Pointer || Blocks.holdsOne(Pointer))
       return;
-    Found.WritesThroughPointer = true;
+    Found.NoticesOverlap = true;
     Found.MayDropPointer |= Replaces &&
                             !Target.getType()->isFunctionPointerType() &&
                             holdsPointer(Target.getType(), Context);
@@ -214,7 +238,7 @@ private:
         noteStore(*Object, /*Replaces=*/true);
       } else if (!Blocks.holdsOne(Plain) && !isStream(To)) {
         const QualType Whole = Plain->getType()->getPointeeType();
-        Found.WritesThroughPointer = true;
+        Found.NoticesOverlap = true;
         Found.MayDropPointer |= !Whole.isNull() && !Whole->isIncompleteType() &&
                                 holdsPointer(Whole, Context);
       }
@@ -243,6 +267,8 @@ private:
   InputUsage &Found;
   const ASTContext &Context;
   llvm::DenseSet<const Expr *> Released, ForLibrary;
+  llvm::DenseSet<const RecordDecl *> FreedRecords;
+  llvm::DenseSet<const Decl *> FreedMembers;
   NewBlocks Blocks;
   bool ErasesType = false, PassesContext = false;
 };
@@ -253,6 +279,7 @@ InputUsage::InputUsage(ArrayRef<const FunctionDecl *> Functions) {
   const Decls Reached = reachedFrom(Functions);
   for (const Decl *D : Reached)
     Walk.TraverseDecl(const_cast<Decl *>(D));
+  MayDropPointer |= Walk.freesLastPointer();
   ChangeFinder Changes;
   Changes.TraverseDecl(F.getASTContext().getTranslationUnitDecl());
   const SourceManager &SM = F.getASTContext().getSourceManager();
@@ -278,7 +305,9 @@ InputUsage::InputUsage(ArrayRef<const FunctionDecl *> Functions) {
 bool InputUsage::canView(QualType View, QualType Whole,
                          const ASTContext &Context) const {
   Whole = Context.getBaseElementType(Whole);
-  if (View->isVoidType() || View->isCharType() || plain(View) == plain(Whole))
+  if (View->isVoidType() || View->isCharType() || plain(View) == plain(Whole) ||
+      (View->isIntegerType() && Whole->isIntegerType() &&
+       Context.getTypeSize(View) == Context.getTypeSize(Whole)))
     return true;
   const RecordDecl *Record = Whole->getAsRecordDecl();
   return Record && llvm::any_of(Record->fields(), [&](const FieldDecl *Member) {

@@ -58,9 +58,9 @@ struct InputUsage {
   bool MayFree = false;
   /// True if the function or its callees may allocate memory.
   bool MayAllocate = false;
-  /// True if they may store through a pointer.
-  bool WritesThroughPointer = false;
-  /// True if they may overwrite a pointer in memory that existed before the call.
+  /// True if they may write or free through a pointer, or compare two, and so notice an overlap.
+  bool NoticesOverlap = false;
+  /// True if they may overwrite or free a pointer in memory that existed before the call.
   bool MayDropPointer = false;
   /// True if they may pass a callback memory that they can also read.
   bool MayLendMemory = false;

@@ -242,8 +242,7 @@ bool statesInvariant(const Expr *Condition, const ASTContext &Context) {
                     statesInvariant(cast<Expr>(Part), Context);
            });
   const auto IsVariable = [&](const Expr *E) {
-    return E->getType()->isArithmeticType() && !E->isEvaluatable(Context) &&
-           !containsNode<CallExpr>(E);
+    return E->getType()->isArithmeticType() && !E->isEvaluatable(Context);
   };
   return B && B->isComparisonOp() && IsVariable(B->getLHS()) &&
          IsVariable(B->getRHS());

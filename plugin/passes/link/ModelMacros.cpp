@@ -239,8 +239,17 @@ bool lendsOnlyStaticBuffers(ASTContext &Context) {
   });
 }
 
-/// Whether \p S copies a whole directory entry, or takes its size.
+/// Whether \p S copies a whole directory entry or its name, or takes its size.
 bool usesWholeEntry(const Stmt *S) {
+  if (const auto *Call = dyn_cast<CallExpr>(S);
+      Call && Call->getDirectCallee() && Call->getNumArgs() > 2 &&
+      externalOf(*Call->getDirectCallee()) == External::Fills) {
+    const auto *Name =
+        dyn_cast<MemberExpr>(Call->getArg(1)->IgnoreParenCasts());
+    return Name && Name->getMemberDecl()->getNameAsString() == "d_name" &&
+           Call->getArg(2)->isEvaluatable(
+               Call->getDirectCallee()->getASTContext());
+  }
   QualType T;
   if (const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(S))
     T = Size->getTypeOfArgument();

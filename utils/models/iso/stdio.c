@@ -520,8 +520,13 @@ static int seek(struct stream *s, long offset, int whence, _Bool may_fail) {
   long base = whence == SEEK_SET ? 0 : position(s);
   if (whence == SEEK_END)
     base += s->pushback_count + remaining(s);
-  if (offset < -base || offset > LONG_MAX - base || (may_fail && __VERIFIER_nondet_bool()))
+  if (offset < -base || offset > LONG_MAX - base || (may_fail && __VERIFIER_nondet_bool())) {
+#ifndef __MODEL_ASKS_FOR_NO_ERROR /* It flushes first. */
+    if (s->is_output && __VERIFIER_nondet_bool())
+      s->has_failed = 1;
+#endif
     return __model_fail(-1);
+  }
   s->at = base + offset;
   s->pushback_count = s->has_ended = 0;
   s->has_size &= !s->is_output;

@@ -74,6 +74,10 @@ static struct hostent *host(void) {
   static struct hostent entry;
   MAY_SET_ERRNO();
   h_errno = (int)__model_within(-1, 4);
+  /* The real function overwrites its previous result. */
+  __attribute__((unused)) static _Bool was_called;
+  BEYOND(was_called, a_second_entry_of_a_host);
+  was_called = 1;
   char *const name = __VERIFIER_nondet_bool() ? 0 : __model_any_text();
   if (!name)
     return 0;

@@ -19,17 +19,16 @@ static char *text(char *to, size_t capacity) {
     static char kept[longest]; \
     text(kept, longest);       \
   })
-/* A macro, because each function has an entry and strings of its own. */
+/* A macro, because each function has an entry and strings of its own. A search that fails overwrites
+ * them too, and is no error, so errno may be 0. */
 #define RETURN_USER()                                                                              \
   static struct passwd entry;                                                                      \
   MAY_SET_ERRNO();                                                                                 \
-  if (__VERIFIER_nondet_bool()) /* A missing entry is no error, so errno may be 0. */              \
-    return 0;                                                                                      \
   entry = (struct passwd){.pw_uid = __VERIFIER_nondet_uint(), .pw_gid = __VERIFIER_nondet_uint()}; \
   entry.pw_name = STATIC_STRING(), entry.pw_passwd = STATIC_STRING();                              \
   entry.pw_gecos = STATIC_STRING(), entry.pw_dir = STATIC_STRING();                                \
   entry.pw_shell = STATIC_STRING();                                                                \
-  return &entry
+  return __VERIFIER_nondet_bool() ? 0 : &entry
 struct passwd *getpwnam(const char *name) {
   READS_STRING(name);
   RETURN_USER();
@@ -64,14 +63,12 @@ int getpwuid_r(uid_t id, struct passwd *__restrict to, char *__restrict strings,
   static struct group entry;                                                          \
   static char *members[3];                                                            \
   MAY_SET_ERRNO();                                                                    \
-  if (__VERIFIER_nondet_bool()) /* A missing entry is no error, so errno may be 0. */ \
-    return 0;                                                                         \
   HAS_SHORT_LISTS();                                                                  \
   members[0] = __VERIFIER_nondet_bool() ? STATIC_STRING() : 0;                        \
   members[1] = members[0] && __VERIFIER_nondet_bool() ? STATIC_STRING() : 0;          \
   entry = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = members};      \
   entry.gr_name = STATIC_STRING(), entry.gr_passwd = STATIC_STRING();                 \
-  return &entry
+  return __VERIFIER_nondet_bool() ? 0 : &entry
 struct group *getgrnam(const char *name) {
   READS_STRING(name);
   RETURN_GROUP();

@@ -393,6 +393,10 @@ static int name_into(char *to, size_t size) {
 int getlogin_r(char *to, size_t size) { return name_into(to, size); }
 int ttyname_r(int file, char *to, size_t size) { return name_into(to, size); }
 static char *any_name(void) {
+  /* The real function overwrites its previous result. */
+  __attribute__((unused)) static _Bool was_called;
+  BEYOND(was_called, a_second_name_of_a_terminal_or_login);
+  was_called = 1;
   return MAY_SET_ERRNO(), __VERIFIER_nondet_bool() ? 0 : __model_any_text();
 }
 char *getlogin(void) { return any_name(); }
