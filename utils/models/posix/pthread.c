@@ -8,6 +8,8 @@
 /* These define functions that return 0 or an error number. */
 #define SETTER(name, ...) \
   int name(__VA_ARGS__) { return __model_natural(); }
+#define SYSTEM_CALL(name, ...) \
+  int name(__VA_ARGS__) { return MAY_SET_ERRNO(), __model_natural(); }
 #define GETTER(name, ...)          \
   int name(__VA_ARGS__) {          \
     __model_bytes(to, sizeof *to); \
@@ -32,8 +34,8 @@ SETTER(pthread_condattr_setclock, pthread_condattr_t *a, clockid_t value)
 SETTER(pthread_condattr_setpshared, pthread_condattr_t *a, int value)
 GETTER(pthread_rwlockattr_init, pthread_rwlockattr_t *to)
 SETTER(pthread_rwlockattr_destroy, pthread_rwlockattr_t *a)
-SETTER(pthread_setname_np, pthread_t thread, const char *name)
-SETTER(pthread_setschedparam, pthread_t thread, int policy, const struct sched_param *value)
+SYSTEM_CALL(pthread_setname_np, pthread_t thread, const char *name)
+SYSTEM_CALL(pthread_setschedparam, pthread_t thread, int policy, const struct sched_param *value)
 int pthread_setcancelstate(int state, int *old) { return __model_old(old), __model_natural(); }
 int pthread_setcanceltype(int type, int *old) { return __model_old(old), __model_natural(); }
 int pthread_sigmask(int how, const sigset_t *__restrict set, sigset_t *__restrict old) {

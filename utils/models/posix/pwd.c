@@ -19,8 +19,8 @@ static char *text(char *to, size_t capacity) {
     static char kept[longest]; \
     text(kept, longest);       \
   })
-/* A macro, because each function has an entry and strings of its own. A search that fails overwrites
- * them too, and is no error, so errno may be 0. */
+/* A macro, because each function has an entry and strings of its own. A search that fails
+ * overwrites them too, and is no error, so errno may be 0. */
 #define RETURN_USER()                                                                              \
   static struct passwd entry;                                                                      \
   MAY_SET_ERRNO();                                                                                 \
@@ -59,15 +59,15 @@ int getpwuid_r(uid_t id, struct passwd *__restrict to, char *__restrict strings,
   return user_into(to, strings, size, result);
 }
 
-#define RETURN_GROUP()                                                                \
-  static struct group entry;                                                          \
-  static char *members[3];                                                            \
-  MAY_SET_ERRNO();                                                                    \
-  HAS_SHORT_LISTS();                                                                  \
-  members[0] = __VERIFIER_nondet_bool() ? STATIC_STRING() : 0;                        \
-  members[1] = members[0] && __VERIFIER_nondet_bool() ? STATIC_STRING() : 0;          \
-  entry = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = members};      \
-  entry.gr_name = STATIC_STRING(), entry.gr_passwd = STATIC_STRING();                 \
+#define RETURN_GROUP()                                                           \
+  static struct group entry;                                                     \
+  static char *members[3];                                                       \
+  MAY_SET_ERRNO();                                                               \
+  HAS_SHORT_LISTS();                                                             \
+  members[0] = __VERIFIER_nondet_bool() ? STATIC_STRING() : 0;                   \
+  members[1] = members[0] && __VERIFIER_nondet_bool() ? STATIC_STRING() : 0;     \
+  entry = (struct group){.gr_gid = __VERIFIER_nondet_uint(), .gr_mem = members}; \
+  entry.gr_name = STATIC_STRING(), entry.gr_passwd = STATIC_STRING();            \
   return __VERIFIER_nondet_bool() ? 0 : &entry
 struct group *getgrnam(const char *name) {
   READS_STRING(name);
