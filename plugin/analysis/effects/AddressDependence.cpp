@@ -214,6 +214,17 @@ private:
              return F->getType()->isPointerType();
            });
   }
+  /// Returns true if \p Call stores the result of `%ms` in a \p Pointer.
+  static bool receivesNewString(const CallExpr &Call, const Type &Pointer) {
+    return has(*Call.getDirectCallee(), Trait::Scans) &&
+           Pointer.getPointeeType()->isCharType() &&
+           llvm::any_of(Call.arguments(), [](const Expr *Argument) {
+             const auto *Format =
+                 dyn_cast<StringLiteral>(Argument->IgnoreParenImpCasts());
+             return Format && Format->getBytes().contains("%m") &&
+                    !Format->getBytes().contains("%p");
+           });
+  }
   /// Returns true if the library converts between a pointer and bytes or text
   /// in \p Call.
   bool serializesPointer(const CallExpr &Call) const {
@@ -230,7 +241,7 @@ private:
       if (I >= F->getNumParams())
         HasPointer |= has(*F, Trait::Scans) && To->isVoidPointerType();
       else if (Call.getArg(I)->getType()->isVoidPointerType())
-        HasPointer |= To->isPointerType();
+        HasPointer |= To->isPointerType() && !receivesNewString(Call, *To);
       // Generic containers keep pointers in arrays of char.
       HasNumbers |= To->isArithmeticType() && !To->isCharType();
     }
