@@ -71,7 +71,6 @@ bool mayHaveFixedSize(const ParmVarDecl &P, const FunctionDecl &F) {
 
 /// Returns true if \p F expects \p P to be null at times: it has an `if (P)` without an `else`.
 bool isOptional(const ParmVarDecl &P, const FunctionDecl &F) {
-
   return anyIn(F.getBody(), [&](const Stmt *S) {
     const auto *If = dyn_cast<IfStmt>(S);
     const Expr *Tested = If ? If->getCond()->IgnoreParenImpCasts() : nullptr;

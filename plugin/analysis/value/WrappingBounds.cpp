@@ -44,11 +44,30 @@ Test negationOf(const Expr *E) {
              : Test{E->IgnoreParens(), /*IsNegated=*/true};
 }
 
-/// Returns true for a step such as `n /= 10`, of which any value needs few.
-bool shrinksQuickly(const Expr *Step) {
+/// Returns true for a step such as `n /= 10`, of which any value needs few to reach 0.
+bool shrinksQuickly(const Expr *Step, const ASTContext &Context) {
   const auto *B = dyn_cast_or_null<BinaryOperator>(Step);
-  return B &&
-         (B->getOpcode() == BO_DivAssign || B->getOpcode() == BO_ShrAssign);
+  Expr::EvalResult By;
+  if (!B || !B->getRHS()->EvaluateAsInt(By, Context))
+    return false;
+  return B->getOpcode() == BO_DivAssign
+             ? By.Val.getInt() > 1
+             : B->getOpcode() == BO_ShrAssign && By.Val.getInt() > 0 &&
+                   B->getType()->isUnsignedIntegerType();
+}
+
+/// Returns true if \p Holds fails once its counter is 0, as `n`, `n != 0` and `n > 9` do.
+bool failsAtZero(const Test &Holds, const ASTContext &Context) {
+  const BinaryOperator *B = Holds.comparison();
+  if (!B)
+    return !Holds.IsNegated;
+  Expr::EvalResult Bound;
+  if (!Holds.side(/*Greater=*/false)->EvaluateAsInt(Bound, Context))
+    return false;
+  const BinaryOperatorKind Op = Holds.opcode();
+  return Bound.Val.getInt() == 0
+             ? Op == BO_NE || Op == BO_GT || Op == BO_LT
+             : Bound.Val.getInt() > 0 && B->isRelationalOp();
 }
 
 const Stmt *bodyOf(const Stmt &Loop) {
@@ -260,8 +279,9 @@ private:
     const Expr *Found = nullptr;
     for (const Test &Each : testsOf(Loop)) {
       const BinaryOperator *B = Each.comparison();
-      if (shrinksQuickly(
-              stepOf(B ? Each.side(/*Greater=*/true) : Each.E, Loop)))
+      if (failsAtZero(Each, Context) &&
+          shrinksQuickly(stepOf(B ? Each.side(/*Greater=*/true) : Each.E, Loop),
+                         Context))
         return nullptr;
       if (B && B->isRelationalOp()) {
         if (mayHaveWrapped(Each.side(/*Greater=*/true)))

@@ -561,9 +561,9 @@ private:
   unsigned Objects = 0, Sizes = 0, ObjectLimit = MaxObjects;
   Codes Blocks;
   std::vector<std::string> ParameterNames;
-  llvm::StringSet<>
-      Movable; ///< The counts of the pointers that the harness has set.
-               /// The types that inputs other than parameters point to.
+  /// The counts of the pointers that the harness has set.
+  llvm::StringSet<> Movable;
+  /// The types that inputs other than parameters point to.
   std::vector<QualType> StoredPointees;
   Arguments Inputs;
   /// The pointer inputs created so far, by canonical pointee type.
