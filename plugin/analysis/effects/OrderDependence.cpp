@@ -180,6 +180,7 @@ private:
       To.MayFail |= isIndirect(Load->getSubExpr());
       addPlace(Load->getSubExpr(), ForCaller, To.Reads);
     } else if (const Expr *Target = targetOf(&S)) {
+      To.MayFail |= isIndirect(Target);
       addPlace(Target, ForCaller, To.Writes);
     } else if (const auto *Next = dyn_cast<VAArgExpr>(&S)) {
       addTargets(Next->getSubExpr(), ForCaller, To.Writes);
@@ -232,6 +233,42 @@ private:
             }));
   }
 
+  /// Returns true if \p Call is of a wrapper of the allocator that rejects no value.
+  bool endsOnlyWithoutMemory(const CallExpr &Call) {
+    if (!Blocks.holdsOne(&Call))
+      return false;
+    const FunctionDecl *F = Call.getDirectCallee();
+    if (const auto [Old, IsNew] = Wrappers.try_emplace(F, false); !IsNew)
+      return Old->second;
+    const bool Holds = !hasOwnBody(*F) || !mayRejectValue(F->getBody());
+    return Wrappers[F] = Holds;
+  }
+
+  /// Returns true if \p S may end the program other than after testing a new block.
+  bool mayRejectValue(const Stmt *S) {
+    if (const auto *If = dyn_cast_or_null<IfStmt>(S);
+        If &&
+        anyIn(If->getCond(),
+              [&](const Stmt *Each) {
+                return isa<DeclRefExpr>(Each) &&
+                       Blocks.holdsOne(cast<Expr>(Each));
+              }) &&
+        !anyIn(If->getCond(), [](const Stmt *Each) {
+          return isa<BinaryOperator>(Each) &&
+                 cast<BinaryOperator>(Each)->getOpcode() == BO_LOr;
+        }))
+      return mayRejectValue(If->getElse());
+    if (const auto *Call = dyn_cast_or_null<CallExpr>(S);
+        Call && !endsOnlyWithoutMemory(*Call) &&
+        ((Call->getDirectCallee() &&
+          has(*Call->getDirectCallee(), Trait::Exits)) ||
+         ByComponent[Graph.componentOf(Graph.nodeOf(*Call))].MayEnd))
+      return true;
+    return S && llvm::any_of(S->children(), [&](const Stmt *Child) {
+             return mayRejectValue(Child);
+           });
+  }
+
   /// Relates each variable that \p S assigns to those from which it gets its value.
   void relateVariables(const Stmt &S) {
     const auto Relate = [&](const VarDecl *V, const Expr *Value) {
@@ -249,6 +286,12 @@ private:
       for (const Decl *D : Decls->decls())
         if (const auto *V = dyn_cast<VarDecl>(D))
           Relate(V, V->getInit());
+    const auto *Call = dyn_cast<CallExpr>(&S);
+    if (const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+        F && hasOwnBody(*F))
+      for (const auto [Parameter, Argument] :
+           llvm::zip(F->getDefinition()->parameters(), Call->arguments()))
+        Relate(Parameter, Argument);
   }
 
   /// Returns the footprint of \p S, and sets Found if a part of it depends on the order.
@@ -274,8 +317,7 @@ private:
     if (const auto *Call = dyn_cast<CallExpr>(S)) {
       const bool Ended = All.MayEnd;
       All.join(ByComponent[Graph.componentOf(Graph.nodeOf(*Call))]);
-      // A wrapper of the allocator exits for lack of memory, not to reject a value.
-      if (Blocks.holdsOne(Call))
+      if (endsOnlyWithoutMemory(*Call))
         All.MayEnd = Ended;
     }
     if (!isa<Expr>(S))
@@ -287,6 +329,7 @@ private:
   const CallGraph &Graph;
   PointsTo Pointers;
   NewBlocks Blocks;
+  llvm::DenseMap<const FunctionDecl *, bool> Wrappers;
   llvm::EquivalenceClasses<const VarDecl *> Related;
   std::vector<Footprint> ByComponent;
   unsigned Current = 0; ///< The function that is being checked.
