@@ -44,6 +44,19 @@ Test negationOf(const Expr *E) {
              : Test{E->IgnoreParens(), /*IsNegated=*/true};
 }
 
+/// Returns the tests that all hold if \p Whole does.
+SmallVector<Test, 2> partsOf(const Test &Whole) {
+  const auto *B = dyn_cast<BinaryOperator>(Whole.E);
+  if (!B || B->getOpcode() != (Whole.IsNegated ? BO_LOr : BO_LAnd))
+    return {Whole};
+  SmallVector<Test, 2> Parts;
+  for (const Expr *Each : {B->getLHS(), B->getRHS()})
+    llvm::append_range(Parts,
+                       partsOf(Whole.IsNegated ? negationOf(Each)
+                                               : Test{Each->IgnoreParens()}));
+  return Parts;
+}
+
 /// Returns true for a step such as `n /= 10`, of which any value needs few to reach 0.
 bool shrinksQuickly(const Expr *Step, const ASTContext &Context) {
   const auto *B = dyn_cast_or_null<BinaryOperator>(Step);
@@ -162,8 +175,10 @@ public:
   BoundFinder(ArrayRef<const FunctionDecl *> Functions,
               const KnownValues *Known)
       : Context(Functions[0]->getASTContext()), Known(Known) {
-    for (const FunctionDecl *F : Functions)
+    for (const FunctionDecl *F : Functions) {
       forEachIn(F->getBody(), [&](const Stmt *S) { addDefinitions(*S, *F); });
+      addGotoLoops(*F);
+    }
   }
 
   const Expr *find(const Stmt *S) {
@@ -176,6 +191,8 @@ public:
       if (!isa<DoStmt>(S))
         llvm::append_range(Enclosing, conjunctsOf(controllingExpression(S)));
     }
+    if (const auto *If = dyn_cast<IfStmt>(S); If && InGotoLoop.count(If))
+      Found = findOperand(*If->getCond());
     forEachChild(
         S, [&](const Stmt *Child) { return !Found && !(Found = find(Child)); });
     Enclosing.resize(Outer);
@@ -183,11 +200,59 @@ public:
   }
 
 private:
+  /// Marks each `if` between a label and a jump back to it, since any may be the exit.
+  void addGotoLoops(const FunctionDecl &F) {
+    std::vector<const Stmt *> Tests;
+    llvm::DenseMap<const LabelDecl *, size_t> Labels;
+    size_t First = SIZE_MAX, End = 0;
+    forEachIn(F.getBody(), [&](const Stmt *S) {
+      if (const auto *Label = dyn_cast<LabelStmt>(S))
+        Labels[Label->getDecl()] = Tests.size();
+      if (isa<IfStmt>(S))
+        Tests.push_back(S);
+      const auto *Jump = dyn_cast<GotoStmt>(S);
+      if (isa<IndirectGotoStmt>(S) ||
+          (Jump && Labels.count(Jump->getLabel()))) {
+        First = std::min(First, Jump ? Labels[Jump->getLabel()] : 0);
+        End = Tests.size();
+      }
+    });
+    for (size_t I = First; I < End; ++I)
+      InGotoLoop.insert(Tests[I]);
+  }
+
+  /// Returns an operand of a test in \p Condition that may have wrapped, or null.
+  const Expr *findOperand(const Expr &Condition) {
+    const Expr *E = Condition.IgnoreParens();
+    if (const auto *Not = dyn_cast<UnaryOperator>(E);
+        Not && Not->getOpcode() == UO_LNot)
+      return findOperand(*Not->getSubExpr());
+    const auto *B = dyn_cast<BinaryOperator>(E);
+    if (!B || !(B->isLogicalOp() || B->isComparisonOp()))
+      return mayHaveWrapped(E) ? E : nullptr;
+    const Expr *Left = findOperand(*B->getLHS());
+    return Left ? Left : findOperand(*B->getRHS());
+  }
+
+  /// Marks the updates in \p Loop of what it tests. Its ranking function already fails
+  /// if they wrap around.
+  void addSteps(const Stmt &Loop) {
+    llvm::SmallPtrSet<const Decl *, 4> Tested;
+    for (const Test &Each : testsOf(Loop))
+      forEachIn(Each.E, [&](const Stmt *S) {
+        if (isa<Expr>(S))
+          Tested.insert(sourceOf(cast<Expr>(S), Context));
+      });
+    forEachIn(&Loop, [&](const Stmt *S) {
+      if (targetOf(S) && Tested.count(sourceOf(targetOf(S), Context)))
+        Steps.insert(S);
+    });
+  }
+
   /// Parents must be visited before their children.
   void addDefinitions(const Stmt &S, const FunctionDecl &In) {
-    // The ranking function of a loop already fails if its steps wrap around.
-    if (isa<WhileStmt, DoStmt, ForStmt>(S) && !InLoop.count(&S))
-      forEachIn(&S, [&](const Stmt *Each) { InLoop.insert(Each); });
+    if (isa<WhileStmt, DoStmt, ForStmt>(S))
+      addSteps(S);
     addGuards(S);
     if (const Expr *Object = addressedBy(S); Object && namedVariable(Object))
       Addressed.insert(namedVariable(Object));
@@ -196,7 +261,7 @@ private:
       if (const auto *B = dyn_cast<BinaryOperator>(&S);
           B && B->getOpcode() == BO_Assign)
         Definitions[sourceOf(Target, Context)].push_back(B->getRHS());
-      else if (namedVariable(Target) && !InLoop.count(&S))
+      else if (!Steps.count(&S))
         Definitions[sourceOf(Target, Context)].push_back(cast<Expr>(&S));
     }
     if (const auto *Decls = dyn_cast<DeclStmt>(&S))
@@ -221,41 +286,57 @@ private:
 
   /// Marks the differences in \p Region that cannot be negative if \p Holds does.
   void guard(const Test &Holds, const Stmt *Region, bool &IsValid) {
-    if (!Holds.comparison() || !Holds.comparison()->isRelationalOp())
+    const BinaryOperator *Compared = Holds.comparison();
+    const bool IsPositive =
+        failsAtZero(Holds, Context) ||
+        (Compared && (Holds.opcode() == BO_LT || Holds.opcode() == BO_GT));
+    if (!IsPositive && !(Compared && Compared->isRelationalOp()))
       return;
-    const VarDecl *Greater =
-                      namedVariable(Holds.side(true)->IgnoreParenImpCasts()),
-                  *Lesser =
-                      namedVariable(Holds.side(false)->IgnoreParenImpCasts());
+    const Expr *Greater = (Compared ? Holds.side(true) : Holds.E)
+                              ->IgnoreParenImpCasts(),
+               *Lesser = Compared && Compared->isRelationalOp()
+                             ? Holds.side(false)->IgnoreParenImpCasts()
+                             : nullptr;
     const auto Changes = [&](const Stmt *S) {
       const Expr *Target = assignedOrAddressedBy(S);
-      return Target && namedVariable(Target) &&
-             (namedVariable(Target) == Greater ||
-              namedVariable(Target) == Lesser);
+      const Decl *Changed = Target ? sourceOf(Target, Context) : nullptr;
+      return Changed && (Changed == sourceOf(Greater, Context) ||
+                         (Lesser && Changed == sourceOf(Lesser, Context)));
     };
     // An assignment takes effect after its own operands.
-    const Stmt *Last = Region && Changes(Region) ? Region : nullptr;
-    IsValid &= Greater && Lesser && !anyIn(Region, [&](const Stmt *S) {
-                 return S != Last && Changes(S);
-               });
+    unsigned Count = 0;
+    bool IsPlain = isa_and_nonnull<Expr, DeclStmt, ReturnStmt>(Region);
+    forEachIn(Region, [&](const Stmt *S) { Count += Changes(S); });
+    IsValid &= sourceOf(Greater, Context) && Count <= unsigned(IsPlain);
+    const auto IsSame = [](const Expr *A, const Expr *B) {
+      return B && Expr::isSameComparisonOperand(A->IgnoreParenImpCasts(), B);
+    };
     if (IsValid)
       forEachIn(Region, [&](const Stmt *S) {
+        if (const auto *U = dyn_cast<UnaryOperator>(S);
+            U && IsPositive && IsSame(U->getSubExpr(), Greater))
+          Guarded.insert(U);
         const auto *B = dyn_cast<BinaryOperator>(S);
-        if (B && plainOpcode(*B) == BO_Sub &&
-            namedVariable(B->getLHS()->IgnoreParenImpCasts()) == Greater &&
-            namedVariable(B->getRHS()->IgnoreParenImpCasts()) == Lesser)
+        if (!B || plainOpcode(*B) != BO_Sub || !IsSame(B->getLHS(), Greater))
+          return;
+        const auto *Number =
+            dyn_cast<IntegerLiteral>(B->getRHS()->IgnoreParenImpCasts());
+        if (IsSame(B->getRHS(), Lesser) ||
+            (IsPositive && Number && Number->getValue() == 1))
           Guarded.insert(B);
       });
-    IsValid &= !Last;
+    IsValid &= !Count;
   }
 
   /// Finds the differences that \p S guards, as in `a > b ? a - b : 0` or after `if (b > a) return;`.
   void addGuards(const Stmt &S) {
     const auto Guard = [&](const Test &Holds, ArrayRef<const Stmt *> Sequence) {
-      bool IsValid = true;
-      for (const Stmt *Each : Sequence)
-        if (IsValid)
-          guard(Holds, Each, IsValid);
+      for (const Test &Part : partsOf(Holds)) {
+        bool IsValid = true;
+        for (const Stmt *Each : Sequence)
+          if (IsValid)
+            guard(Part, Each, IsValid);
+      }
     };
     if (const auto *Choice = dyn_cast<ConditionalOperator>(&S)) {
       Guard({Choice->getCond()->IgnoreParens()}, Choice->getTrueExpr());
@@ -355,12 +436,18 @@ private:
 
   bool mayHaveWrapped(const Expr *E) {
     E = E->IgnoreParens();
-    if (const auto *U = dyn_cast<UnaryOperator>(E))
-      return U->isDecrementOp() && isWide(*U) &&
-             (mayHaveWrapped(U->getSubExpr()) ||
-              (mayBeZero(U->getSubExpr()) &&
-               (!InLoop.count(U) ||
-                (U->isPrefix() && mayStartAtZero(*U->getSubExpr())))));
+    if (const auto *U = dyn_cast<UnaryOperator>(E);
+        U && U->getOpcode() != UO_Deref) {
+      if (!isWide(*U))
+        return false;
+      if (U->getOpcode() == UO_Minus || U->getOpcode() == UO_Not)
+        return !U->isEvaluatable(Context);
+      return mayHaveWrapped(U->getSubExpr()) ||
+             (U->isDecrementOp() && !Guarded.count(U) &&
+              mayBeZero(U->getSubExpr()) &&
+              (!Steps.count(U) ||
+               (U->isPrefix() && mayStartAtZero(*U->getSubExpr()))));
+    }
     Interval Own, Left, Right;
     if (!isWide(*E) || E->isEvaluatable(Context) ||
         !intervalOf(E, Context, Own, Known) ||
@@ -402,18 +489,37 @@ private:
     return Wrapped[V] = Has;
   }
 
-  /// The difference of two pointers is nearly always the length of a range.
-  static bool isDistance(const Expr &E) {
+  /// Returns true if \p E is the difference of a pointer and one that is not after it.
+  bool isDistance(const Expr &E) const {
     const auto *B = dyn_cast<BinaryOperator>(E.IgnoreParens());
-    return B && B->getOpcode() == BO_Sub &&
-           B->getRHS()->getType()->isPointerType();
+    if (!B || B->getOpcode() != BO_Sub ||
+        !B->getRHS()->getType()->isPointerType())
+      return false;
+    const Decl *From = sourceOf(B->getRHS()->IgnoreParenImpCasts(), Context),
+               *To = sourceOf(B->getLHS()->IgnoreParenImpCasts(), Context);
+    // As in `end = strchr(start, ',')` and `end++`.
+    const auto Advances = [&](const Expr *Value) {
+      const auto Subtracts = [](const Stmt *S) {
+        const auto *U = dyn_cast<UnaryOperator>(S);
+        const auto *Each = dyn_cast<BinaryOperator>(S);
+        return (U && U->isDecrementOp()) ||
+               (Each && plainOpcode(*Each) == BO_Sub);
+      };
+      return !anyIn(Value, Subtracts) && anyIn(Value, [&](const Stmt *S) {
+        const Decl *Source =
+            isa<Expr>(S) ? sourceOf(cast<Expr>(S), Context) : nullptr;
+        return Source && (Source == From || Source == To);
+      });
+    };
+    return Guarded.count(B) || (Definitions.count(To) &&
+                                llvm::all_of(Definitions.lookup(To), Advances));
   }
 
   const ASTContext &Context;
   const KnownValues *Known;
   llvm::DenseMap<const Decl *, SmallVector<const Expr *, 2>> Definitions;
   llvm::DenseMap<const Decl *, bool> Wrapped;
-  llvm::DenseSet<const Stmt *> InLoop, Guarded;
+  llvm::DenseSet<const Stmt *> Steps, InGotoLoop, Guarded;
   llvm::DenseSet<const Decl *> Addressed;
   SmallVector<const Expr *, 8> Enclosing; ///< The tests of the enclosing loops.
 };

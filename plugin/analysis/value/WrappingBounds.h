@@ -5,14 +5,14 @@
 // iterations. A prover of termination does not tell that from a short loop.
 //
 // This analysis finds the unsigned bounds of 32 or more bits that may be a
-// negative number in disguise: a difference, or a converted signed value, also
+// negative number in disguise: a difference, a negation, or a converted signed value, also
 // through variables, parameters, memory and results. It also finds the counters
 // that may start beyond their bound: `do ... while (--n)`, or `i != n` from i > n.
 // Intervals rule these out, and so do a test `a > b` before `a - b` and the condition `i < n` of an enclosing loop
 // for `n - i - 1`.
 //
-// It does not follow a value through a compound assignment to memory, a copy of
-// bytes or a difference of pointers. The loop prover has its own, relational test
+// It does not follow a value through a copy of bytes, and takes a pointer that is
+// derived from another to lie after it. The loop prover has its own, relational test
 // (engines/loops/analysis/WrapAround.h).
 //
 //===----------------------------------------------------------------------===//
