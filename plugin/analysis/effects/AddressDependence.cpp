@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/AddressDependence.h"
+#include "support/Formats.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
@@ -221,8 +222,21 @@ private:
            llvm::any_of(Call.arguments(), [](const Expr *Argument) {
              const auto *Format =
                  dyn_cast<StringLiteral>(Argument->IgnoreParenImpCasts());
-             return Format && Format->getBytes().contains("%m") &&
-                    !Format->getBytes().contains("%p");
+             bool Allocates = false;
+             return Format && Format->getCharByteWidth() == 1 &&
+                    parseScanfFormat(
+                        Format->getBytes(),
+                        Call.getDirectCallee()->getASTContext(),
+                        [&](const analyze_scanf::ScanfSpecifier &Each,
+                            StringRef) {
+                          Allocates |= Each.getLengthModifier().getKind() ==
+                                       analyze_format_string::LengthModifier::
+                                           AsMAllocate;
+                          return Each.getConversionSpecifier().getKind() !=
+                                 analyze_format_string::ConversionSpecifier::
+                                     pArg;
+                        }) &&
+                    Allocates;
            });
   }
   /// Returns true if the library converts between a pointer and bytes or text

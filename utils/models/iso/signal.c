@@ -134,6 +134,13 @@ int sigaction(int number, const struct sigaction *__restrict next,
   return 0;
 }
 
+/* A signal that a fault would cause too ends the process as a crash, which no property observes. */
+static void may_crash(_Bool is_to_itself, int number) {
+  BEYOND(is_to_itself &&
+             (number == SIGABRT || number == SIGSEGV || number == SIGBUS || number == SIGILL ||
+              number == SIGFPE || number == SIGTRAP || number == SIGSYS),
+         a_program_that_crashes_itself_with_a_signal);
+}
 static int send(int number) {
   /* This name makes the verdict state the assumption that the program starts with no signal
    * ignored or blocked. */
@@ -150,6 +157,7 @@ static int send(int number) {
     return 0;
   }
 #endif
+  may_crash(1, number);
   switch (number) {
   case SIGABRT:
     abort();
@@ -174,6 +182,7 @@ int kill(pid_t process, int number) {
     return 0;
   }
 #endif
+  may_crash(process <= 0 || __model_is_this(process), number);
   return __model_status();
 }
 int sigemptyset(sigset_t *set) {
@@ -202,7 +211,7 @@ int sigprocmask(int how, const sigset_t *__restrict set, sigset_t *__restrict ol
     __model_bytes(old, sizeof *old);
   return __model_status();
 }
-STATUS(killpg, pid_t group, int number)
+int killpg(pid_t group, int number) { return may_crash(1, number), __model_status(); }
 int sigaltstack(const stack_t *__restrict next, stack_t *__restrict old) {
   return __model_old(old), __model_status();
 }
@@ -222,7 +231,9 @@ int sigtimedwait(const sigset_t *__restrict set, siginfo_t *__restrict to,
                  const struct timespec *__restrict time) {
   return waited(to);
 }
-int sigqueue(pid_t process, int number, const union sigval value) { return __model_status(); }
+int sigqueue(pid_t process, int number, const union sigval value) {
+  return may_crash(__model_is_this(process), number), __model_status();
+}
 void psignal(int number, const char *text) { COMPLAINS(); }
 int __libc_current_sigrtmin(void) { return 34; }
 int __libc_current_sigrtmax(void) { return 64; }
