@@ -98,6 +98,12 @@ llvm::StringRef withoutBuiltin(llvm::StringRef Name);
 bool has(llvm::StringRef Name, External E);
 bool has(llvm::StringRef Name, Trait T);
 
+inline bool isInTable(llvm::StringRef Name) {
+  Name = withoutBuiltin(Name);
+  return libraryTable().getEffect(Name) ||
+         !libraryTable().getTraits(Name).empty();
+}
+
 template <typename Class> llvm::ArrayRef<std::string> functionsOf(Class C) {
   return libraryTable().getFunctions(C);
 }

@@ -139,6 +139,12 @@ public:
           cast<FunctionDecl>(Usage.MutableStaticLocal->getDeclContext())
               ->getNameAsString() +
           "' is checked");
+    if (Usage.LibraryVariable)
+      Out.markIncomplete("only the initial value of '" +
+                         Usage.LibraryVariable->getNameAsString() +
+                         "' is checked");
+    if (Usage.UsesFloats)
+      Out.require(DefaultRounding);
     if (F.isVariadic())
       Out.markIncomplete("the harness passes no variadic arguments");
 
@@ -199,30 +205,29 @@ private:
   }
 
   /// Returns true if an input may point into one of another type, which the harness
-  /// does not try. A member that points to bytes counts as owning them.
+  /// does not try.
   bool mayViewAnotherType(const FunctionDecl &F) const {
     const auto MayView = [&](QualType View) {
+      // An opaque object is not accessed, but its address can be compared.
+      const auto IsOpaque = [&](QualType T) {
+        return T->isIncompleteType() &&
+               !(T->isVoidType() && Usage.isIndexed(T));
+      };
       return llvm::any_of(ByType, [&](const auto &Each) {
         const QualType Whole(Each.first, 0);
         return !Each.second.empty() && !Whole->isFunctionType() &&
-               !Whole->isIncompleteType() &&
                !Context.hasSameUnqualifiedType(View, Whole) &&
-               Usage.canView(View, Whole, Context);
+               (IsOpaque(View) || Whole->isIncompleteType()
+                    ? Usage.ComparesPointers
+                    : Usage.canView(View, Whole, Context));
       });
     };
-    return llvm::any_of(StoredPointees,
-                        [&](QualType View) {
-                          return !View->isVoidType() && !View->isCharType() &&
-                                 MayView(View);
-                        }) ||
+    return llvm::any_of(StoredPointees, MayView) ||
            llvm::any_of(F.parameters(), [&](const ParmVarDecl *P) {
              const QualType View = typeOf(*P)->getPointeeType();
              return !View.isNull() && !View->isFunctionType() &&
                     !P->getType().isRestrictQualified() &&
-                    (!View->isVoidType() ||
-                     (Usage.isIndexed(View) &&
-                      Usage.getCastPointee(*P).isNull())) &&
-                    MayView(View);
+                    Usage.getCastPointee(*P).isNull() && MayView(View);
            });
   }
 

@@ -10,6 +10,7 @@
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/ASTContext.h"
+#include "clang/AST/Attr.h"
 #include "clang/Basic/SourceManager.h"
 
 using namespace clang;
@@ -43,6 +44,12 @@ public:
     HasMain |= F->isMain();
     return true;
   }
+  bool VisitVarDecl(VarDecl *V) override {
+    if (const auto *Alias = V->getAttr<AliasAttr>())
+      Aliased.insert(Alias->getAliasee());
+    return true;
+  }
+  llvm::StringSet<> Aliased;
   llvm::DenseSet<const DeclRefExpr *> Reads;
   llvm::DenseSet<const VarDecl *> Changed;
   bool HasMain = false;
@@ -56,11 +63,27 @@ public:
       : Found(Found), Context(Context) {}
 
   bool VisitMemberExpr(MemberExpr *E) override {
-    if (const auto *Member = dyn_cast<FieldDecl>(E->getMemberDecl()))
+    if (const auto *Member = dyn_cast<FieldDecl>(E->getMemberDecl())) {
       Found.Members.insert(Member->getCanonicalDecl());
+      if (Member->getParent()->isUnion())
+        for (const FieldDecl *Overlaid : Member->getParent()->fields())
+          useNumbersOf(Overlaid->getType());
+    }
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    const auto *V = dyn_cast<VarDecl>(E->getDecl());
+    if (V && V->isExternallyVisible() && !V->getType().isConstant(Context) &&
+        !(V->getType()->isPointerType() &&
+          isStream(V->getType()->getPointeeType())) &&
+        Context.getSourceManager().isInSystemHeader(
+            V->getCanonicalDecl()->getLocation()) &&
+        !isInLibraryModel(*E, Context))
+      Found.LibraryVariable = V;
     return true;
   }
   bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
+    Transient.insert(E->getBase());
     noteExtent(*E->getIdx(), 1);
     Expr::EvalResult Index;
     if (E->getIdx()->EvaluateAsInt(Index, Context) &&
@@ -77,7 +100,7 @@ public:
   bool VisitBinaryOperator(BinaryOperator *E) override {
     if (E->isEqualityOp() && E->getLHS()->getType()->isPointerType() &&
         !isNull(*E->getLHS()) && !isNull(*E->getRHS())) {
-      Found.NoticesOverlap = true;
+      Found.NoticesOverlap = Found.ComparesPointers = true;
       Found.ComparesAddress |=
           isOuterAddress(*E->getLHS()) != isOuterAddress(*E->getRHS());
     }
@@ -96,6 +119,13 @@ public:
   }
   bool VisitStmt(Stmt *S) override {
     Found.NoticesOverlap |= isa<AtomicExpr>(S);
+    if (const auto *E = dyn_cast<Expr>(S);
+        E && !isInLibraryModel(*E, Context)) {
+      Found.UsesFloats |= E->getType()->isFloatingType();
+      if (const Expr *Object = Transient.count(E) ? nullptr : addressedBy(*E))
+        KeepsGlobalAddress |=
+            variableOf(Object) && variableOf(Object)->isFileVarDecl();
+    }
     if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(S))
       Found.HasMutableLiteral |=
           Literal->isFileScope() && !Literal->getType().isConstant(Context);
@@ -156,12 +186,16 @@ public:
         E->getCastKind() != CK_NullToPointer &&
         plain(From->getPointeeType()) != plain(To->getPointeeType())) {
       count(From);
+      useNumbersOf(From->getPointeeType());
       // Casting a `void *` to an object type does not imply an array.
       if (!From->isVoidPointerType())
         count(To);
     }
     return true;
   }
+
+  /// The code has the address of a global other than to access an element.
+  bool KeepsGlobalAddress = false;
 
   /// Returns true if the code frees a struct, but not what one of its members points to.
   bool freesLastPointer() const {
@@ -186,6 +220,18 @@ private:
         Plain->getType()->isArrayType() ? Plain : addressedBy(*Plain);
     const VarDecl *V = Object ? variableOf(Object) : nullptr;
     return V ? V->hasGlobalStorage() : Object && rootOf(Object).Pointer;
+  }
+  /// Notes that the numbers in a \p T may be read without naming their members.
+  void useNumbersOf(QualType T) {
+    const RecordDecl *Record = Context.getBaseElementType(T)->getAsRecordDecl();
+    if (!Record || !Punned.insert(Record).second)
+      return;
+    for (const FieldDecl *Member : Record->fields())
+      if (const QualType Part = Context.getBaseElementType(Member->getType());
+          !Part->isPointerType() && !Member->getType()->isIncompleteType()) {
+        Found.Members.insert(Member->getCanonicalDecl());
+        useNumbersOf(Part);
+      }
   }
   void noteRelease(const Expr &Argument) {
     Released.insert(&Argument);
@@ -219,6 +265,13 @@ private:
     const QualType To = Argument.getType()->getPointeeType();
     if (Callee && !hasOwnBody(*Callee))
       ForLibrary.insert(&Argument);
+    // As memcmp() does.
+    if (const QualType Bytes =
+            Argument.IgnoreParenCasts()->getType()->getPointeeType();
+        Callee && !hasOwnBody(*Callee) &&
+        externalOf(*Callee) == External::Pure && !Bytes.isNull() &&
+        !Bytes->isIncompleteType() && holdsPointer(Bytes, Context))
+      Found.NoticesOverlap = Found.ComparesPointers = true;
     if (To.isNull() || To.isConstQualified() || To->isFunctionType() ||
         (Callee && hasOwnBody(*Callee)) || isNull(Argument))
       return;
@@ -266,8 +319,8 @@ private:
 
   InputUsage &Found;
   const ASTContext &Context;
-  llvm::DenseSet<const Expr *> Released, ForLibrary;
-  llvm::DenseSet<const RecordDecl *> FreedRecords;
+  llvm::DenseSet<const Expr *> Released, ForLibrary, Transient;
+  llvm::DenseSet<const RecordDecl *> FreedRecords, Punned;
   llvm::DenseSet<const Decl *> FreedMembers;
   NewBlocks Blocks;
   bool ErasesType = false, PassesContext = false;
@@ -280,6 +333,7 @@ InputUsage::InputUsage(ArrayRef<const FunctionDecl *> Functions) {
   for (const Decl *D : Reached)
     Walk.TraverseDecl(const_cast<Decl *>(D));
   MayDropPointer |= Walk.freesLastPointer();
+  ComparesAddress |= ComparesPointers && Walk.KeepsGlobalAddress;
   ChangeFinder Changes;
   Changes.TraverseDecl(F.getASTContext().getTranslationUnitDecl());
   const SourceManager &SM = F.getASTContext().getSourceManager();
@@ -293,7 +347,8 @@ InputUsage::InputUsage(ArrayRef<const FunctionDecl *> Functions) {
       continue;
     // A unit without main is linked with others, which may write the variable.
     const bool IsExported = V->isExternallyVisible() && !Changes.HasMain;
-    if (!IsExported && !Changes.Changed.count(V->getCanonicalDecl()))
+    if (!IsExported && !Changes.Changed.count(V->getCanonicalDecl()) &&
+        !Changes.Aliased.count(V->getName()))
       continue;
     if (V->isStaticLocal())
       MutableStaticLocal = V;

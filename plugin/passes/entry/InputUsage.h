@@ -64,8 +64,12 @@ struct InputUsage {
   bool MayDropPointer = false;
   /// True if they may pass a callback memory that they can also read.
   bool MayLendMemory = false;
-  /// True if they test whether a pointer equals the address of a member or a global.
-  bool ComparesAddress = false;
+  /// True if they test whether two pointers are equal, and if one of them may be the
+  /// address of a member or a global.
+  bool ComparesPointers = false, ComparesAddress = false;
+  bool UsesFloats = false;
+  /// A variable of the C library that they use, such as `optind`, or null.
+  const clang::VarDecl *LibraryVariable = nullptr;
   /// True if they use a static compound literal that may have been modified.
   bool HasMutableLiteral = false;
   /// The function that returns the address of errno, if they use it.

@@ -27,7 +27,9 @@ struct EngineProof {
   /// The paths of the engine's own witness and of the program that it refers to.
   /// Empty if the engine writes no witness.
   std::string Witness, Program;
-  std::vector<std::string> Notes;    ///< Its argument and assumptions.
+  std::vector<std::string> Notes; ///< Its argument.
+  /// What it assumes of the machine, and of the program (shared/ModelLimits.h).
+  std::vector<std::string> Assumes, Conditions;
   std::vector<Invariant> Invariants; ///< Those of the user's loops.
   std::vector<std::string> Unproved; ///< The user's remaining candidates.
 };

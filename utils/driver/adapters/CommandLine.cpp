@@ -4,6 +4,7 @@
 #include "driver/adapters/CommandLine.h"
 #include "driver/adapters/EngineError.h"
 #include "driver/support/StringUtils.h"
+#include "shared/ModelLimits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -160,8 +161,7 @@ public:
         return Answer::unknown(
             "the engine finds no violation within its bound; a proof needs "
             "--unwinding-assertions, and no --depth");
-      A.proof()->Notes.push_back(
-          "assuming that the engine's answer covers all executions");
+      A.proof()->Assumes.push_back(assumed::CompleteAnswer);
     }
     const StringRef Other = unrelatedFailure(S.log());
     if (!A.alarm() || Other.empty())

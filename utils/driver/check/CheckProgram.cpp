@@ -18,6 +18,7 @@
 #include "driver/report/Text.h"
 #include "driver/support/Defaults.h"
 #include "driver/support/TimeSharing.h"
+#include "shared/ModelLimits.h"
 #include "shared/TextFile.h"
 #include "shared/Traits.h"
 #include "llvm/ADT/STLExtras.h"
@@ -72,9 +73,9 @@ std::vector<std::string> conditionsOf(const Goal &G,
                                       const reported::ProgramFacts &Facts) {
   std::vector<std::string> Clauses;
   if (Facts.Allocates)
-    Clauses.push_back("allocations succeed");
+    Clauses.push_back(condition::Allocations);
   if (Facts.HasThreads)
-    Clauses.push_back("threads can be created");
+    Clauses.push_back(condition::ThreadCreation);
   append_range(Clauses, G.IfAllocationsSucceed->Conditions);
   return Clauses;
 }
@@ -407,7 +408,8 @@ int Checker::check(ArrayRef<size_t> Indices,
   }
   return repeatQuery(
       Indices, withFailingAllocations(Own), /*IsFailing=*/true,
-      std::max(secondsLeft({End}), secondsForFailingAllocations(Seconds)));
+      std::max(secondsLeft({End}),
+               secondsForFailingAllocations(Seconds, !needsBugSearch())));
 }
 
 int Checker::repeatQuery(ArrayRef<size_t> Indices, CheckOptions Own,
@@ -554,8 +556,7 @@ void Checker::annotate(const BugSearchSummary &Search) {
       I.V.IgnoredLines = ignoredLines(First->P.Report);
     }
     if (I.V.S == IsTrue && !violated().empty())
-      I.V.Assumes.push_back("for executions without an earlier violation of " +
-                            join(violated(), " or "));
+      I.V.Assumes.push_back(assumed::NoViolationOf + join(violated(), " or "));
     if (!I.IsDone && I.IfAllocationsSucceed)
       markConditional(I, First->P.T.Facts);
     if (I.IsDone || I.V.S == IsError || I.IfAllocationsSucceed)

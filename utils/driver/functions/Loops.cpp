@@ -13,6 +13,7 @@
 #include "driver/support/Paths.h"
 #include "driver/support/StringUtils.h"
 #include "shared/LibraryTable.h"
+#include "shared/ModelLimits.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/Support/Path.h"
 
@@ -58,12 +59,6 @@ static StringSet<> modeledFunctions() {
   return Names;
 }
 
-static bool isInTable(StringRef Name) {
-  Name = withoutBuiltin(Name);
-  return libraryTable().getEffect(Name) ||
-         !libraryTable().getTraits(Name).empty();
-}
-
 /// Returns the lines of \p Function for which the user has suppressed termination.
 static std::vector<unsigned> intendedLines(const json::Object &Function) {
   std::vector<unsigned> Lines;
@@ -100,9 +95,16 @@ runEngine(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
         Query.Functions.push_back({Numbers[&U], textOf(*F, "name"),
                                    intendedLines(*F), /*IsWanted=*/false});
   StringSet<> RuleFiles;
-  for (const ListedUnit &U : Units)
+  for (const ListedUnit &U : Units) {
     if (RuleFiles.insert(projectFileOf(U.Source)).second)
-      append_range(Query.Accepted, acceptedConditions(Request, U.Source));
+      append_range(Query.Accepted, projectConditions(Request, U.Source));
+    // A comment speaks only of the functions of its file.
+    for (const StatedCondition &Each : conditionsInComments(U.Source))
+      for (const json::Object *F : objectsOf(U.List, "functions"))
+        if (const std::string Name = textOf(*F, "name");
+            Each.Function.empty() || Each.Function == Name)
+          Query.Accepted.push_back({Each.Pattern, Name});
+  }
   Query.Driver = DriverPath;
   Query.Jobs = Request.jobs();
   Query.Seconds = 0.9 * secondsLeft({Deadline});
@@ -178,7 +180,7 @@ static PropertyResult resultOf(const CheckRequest &Request,
   R.S = IsTrue;
   R.Engine = "loop analysis";
   append_range(R.Notes, R.Assumes);
-  R.Notes.insert(R.Notes.end(), {LoopProofAssumption, R.proofNote()});
+  R.Notes.insert(R.Notes.end(), {assumed::ByLoops, R.proofNote()});
   if (Request.CrossChecks)
     R.setSecondProver("", Request.RequiresConfirmation);
 

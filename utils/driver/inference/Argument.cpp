@@ -3,6 +3,7 @@
 
 #include "driver/inference/Argument.h"
 #include "driver/program/InstrumentedProgram.h"
+#include "shared/LibraryTable.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -161,9 +162,15 @@ EngineProof argumentOf(const Sketch &K, const Filling &Proved) {
   }
   for (const std::string &Each : A.Unproved)
     A.Notes.push_back("candidate not proved and not needed: " + Each);
-  if (K.ChecksTermination && !K.Trusted.empty())
-    A.Notes.push_back("assumed: these functions return: " +
-                      join(K.Trusted, ", "));
+  for (const std::string &Name : K.Trusted) {
+    if (!K.ChecksTermination)
+      break;
+    if (const std::string Clause = "calls of " + Name + "() return";
+        isInTable(Name))
+      A.Assumes.push_back("assuming that " + Clause);
+    else
+      A.Conditions.push_back(Clause);
+  }
   return A;
 }
 

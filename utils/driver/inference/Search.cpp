@@ -4,6 +4,7 @@
 #include "driver/inference/Search.h"
 #include "driver/inference/Argument.h"
 #include "driver/inference/RankingCandidates.h"
+#include "shared/ModelLimits.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -253,8 +254,7 @@ Answer Search::answer() const {
   if (IsProved) {
     EngineProof A = argumentOf(Oracle.K, With);
     if (AssumesWrapping)
-      A.Notes.push_back(
-          "assumed: a signed overflow, if there is one, wraps around");
+      A.Assumes.push_back(assumed::WrapAround);
     return A;
   }
   if (EndsWithoutOverflow)

@@ -75,28 +75,33 @@ static void addStubAssumptions(const ProgramOptions &Source,
 void addAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
                     bool HasEngine) {
   for (const ModelAssumption &Each : ModelAssumptions) {
-    if (!is_contained(T.Facts.ModelAssumptions, Each.Name) ||
-        (Each.About == ModelAssumption::MachineOrContract &&
-         V.isDecidedFrom(InputKind::Source)) ||
-        (Each.About == ModelAssumption::ProgramInEngines && !HasEngine))
+    using A = ModelAssumption;
+    const bool IsByShapes = V.isDecidedFrom(InputKind::Source);
+    const bool IsNeeded = Each.NeededBy == A::AllProvers ||
+                          ((HasEngine || Each.NeededBy == A::AllButShapes) &&
+                           (!IsByShapes || Each.NeededBy == A::Engines));
+    if (!IsNeeded || !is_contained(T.Facts.ModelAssumptions, Each.Name))
       continue;
     std::string Text = Each.Description.str();
     if (const size_t At = Text.find("{}"); At != std::string::npos)
       Text.replace(At, 2, sizeText(T.Options.InputSize));
-    if (Each.About >= ModelAssumption::Program)
+    if (Each.About == A::Program)
       V.addCondition(Text);
     else
       V.Assumes.push_back(std::move(Text));
   }
+  append_range(V.Assumes, V.Proof.Assumes);
+  for (const std::string &Each : V.Proof.Conditions)
+    V.addCondition(Each);
   if (isBareMetal(targetOfFlags(T.Flags)))
-    V.Assumes.push_back(BareMetalAssumption);
+    V.Assumes.push_back(assumed::BareMetal);
   // An engine that lets allocations fail by itself still creates every thread.
   if (HasEngine && T.Facts.HasThreads && T.Options.MallocMayFail)
-    V.addCondition("threads can be created");
+    V.addCondition(condition::ThreadCreation);
   if (HasEngine && T.Facts.HasThreads && T.Options.allocationsSucceed())
-    V.Assumes.push_back("for executions in which thread creation succeeds");
+    V.Assumes.push_back(assumed::ThreadCreation);
   if (T.Facts.Allocates && T.Options.allocationsSucceed())
-    V.Assumes.push_back("for executions in which allocations succeed");
+    V.Assumes.push_back(assumed::Allocations);
   addStubAssumptions(Source, T.Linked, V);
   if (T.Facts.IsVerificationTask)
     V.Conditions.clear();

@@ -14,6 +14,7 @@
 #include "driver/portfolio/Slicing.h"
 #include "driver/adapters/CBMC.h"
 #include "driver/portfolio/Portfolio.h"
+#include "shared/ModelLimits.h"
 #include "llvm/ADT/StringMap.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -214,9 +215,7 @@ Answer SliceSearch::run(bool IsExact) {
               Proofs == 1 ? "a slice" : std::to_string(Proofs) + " slices",
               LargestProved, ProgramSize)};
   if (S.T.Facts.HasAssembly)
-    A.proof()->Notes.push_back(
-        "assuming that assembly code changes only its operands "
-        "and memory whose address is taken");
+    A.proof()->Conditions.push_back(condition::Assembly);
   return A;
 }
 

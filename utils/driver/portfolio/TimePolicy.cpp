@@ -190,8 +190,8 @@ double minQuerySeconds(double Seconds) {
   return TransformationsPerQuery * Seconds;
 }
 
-double secondsForFailingAllocations(double Seconds) {
-  return FailingAllocationsShare * Seconds;
+double secondsForFailingAllocations(double Seconds, bool IsAllThatRemains) {
+  return IsAllThatRemains ? Seconds : FailingAllocationsShare * Seconds;
 }
 
 double headStartSeconds(double Seconds, bool IsFuzzer) {

@@ -68,7 +68,7 @@ double minQuerySeconds(double Seconds);
 
 /// Returns the time in which a query that was given \p Seconds may repeat its proofs
 /// with failing allocations, if less than that is left of its own.
-double secondsForFailingAllocations(double Seconds);
+double secondsForFailingAllocations(double Seconds, bool IsAllThatRemains);
 
 /// Returns how long the other engines of a query with \p Seconds wait for the
 /// cheapest bug search, if there are too few cores for all.

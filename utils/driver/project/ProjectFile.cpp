@@ -11,6 +11,7 @@
 #include "llvm/ADT/StringSwitch.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
+#include "llvm/Support/Regex.h"
 #include <mutex>
 
 using namespace llvm;
@@ -30,13 +31,17 @@ std::string projectFileOf(const Compilation &Source) {
   return Path.str().str();
 }
 
+static StatedCondition parseCondition(StringRef Text) {
+  const auto [Clause, Function] = Text.rsplit(" in function ");
+  return {Clause.trim().str(), Function.trim().str()};
+}
+
 /// Adds \p Rule to \p Rules. If it is invalid, returns what was expected.
 static StringRef parseProjectRule(StringRef Rule, ProjectRules &Rules) {
   if (Rule.split(' ').second.ltrim().take_front(9) == "requires ") {
     Rules.PluginArgs.push_back(("requires=" + Rule).str());
   } else if (Rule.consume_front("assume ")) {
-    const auto [Clause, Function] = Rule.rsplit(" in function ");
-    Rules.Conditions.push_back({Clause.trim().str(), Function.trim().str()});
+    Rules.Conditions.push_back(parseCondition(Rule));
   } else if (Rule.consume_front("harness ")) {
     Rules.PluginArgs.push_back(("convention=" + Rule).str());
   } else if (Rule.consume_front("ignore ")) {
@@ -129,13 +134,33 @@ std::optional<ProjectRules> readProjectFile(const std::string &Path) {
   return Rules;
 }
 
-std::vector<StatedCondition> acceptedConditions(const CheckRequest &Request,
-                                                const Compilation &Source) {
+std::vector<StatedCondition> conditionsInComments(const Compilation &Source) {
+  static const Regex Rule(
+      "^[ \t]*(//+|/\\*+)[ \t]*transver:[ \t]*assume[ \t](.*)");
+  std::vector<StatedCondition> All;
+  for (const std::string &File : Source.Files)
+    if (const auto Text = readTextFile(File);
+        Text && (*Text)->getBuffer().contains("transver:"))
+      for (const StringRef Line : split((*Text)->getBuffer(), '\n'))
+        if (SmallVector<StringRef, 3> Parts; Rule.match(Line, &Parts))
+          All.push_back(parseCondition(Parts[2].split("*/").first));
+  return All;
+}
+
+std::vector<StatedCondition> projectConditions(const CheckRequest &Request,
+                                               const Compilation &Source) {
   if (Request.AllowsAnyPrecondition || Request.Output.UsesCompetitionWords)
     return {{"*", ""}};
   return readProjectFile(projectFileOf(Source))
       .value_or(ProjectRules())
       .Conditions;
+}
+
+std::vector<StatedCondition> acceptedConditions(const CheckRequest &Request,
+                                                const Compilation &Source) {
+  std::vector<StatedCondition> All = projectConditions(Request, Source);
+  append_range(All, conditionsInComments(Source));
+  return All;
 }
 
 bool addProjectOptions(const Compilation &Source,

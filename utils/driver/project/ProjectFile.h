@@ -46,6 +46,13 @@ std::string projectFileOf(const Compilation &Source);
 std::optional<ProjectRules> readProjectFile(const std::string &Path);
 
 /// Returns the conditions that \p Request or the rules for \p Source accept.
+std::vector<StatedCondition> projectConditions(const CheckRequest &Request,
+                                               const Compilation &Source);
+
+/// Returns those of the lines `// transver: assume CLAUSE` in the files of \p Source.
+std::vector<StatedCondition> conditionsInComments(const Compilation &Source);
+
+/// Returns both.
 std::vector<StatedCondition> acceptedConditions(const CheckRequest &Request,
                                                 const Compilation &Source);
 

@@ -8,11 +8,6 @@
 
 namespace transver {
 
-/// What every proof of a loop assumes.
-inline constexpr char LoopProofAssumption[] =
-    "proofs assume that the C library returns, and no undefined behavior other "
-    "than overflow of a loop's variables";
-
 struct ListedLoop {
   const TargetResult *Function;
   const LoopResult *Loop;

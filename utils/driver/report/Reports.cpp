@@ -6,6 +6,7 @@
 #include "driver/report/HtmlReport.h"
 #include "driver/report/LoopReport.h"
 #include "driver/support/Defaults.h"
+#include "shared/ModelLimits.h"
 #include "shared/OwnFiles.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/Support/FileSystem.h"
@@ -140,7 +141,7 @@ static bool writeFunctionPages(const CheckRequest &Request,
       Overview, renderOverview(std::move(Rows), Request.Files, SourceRoot,
                                Loops.empty() ? describeFunctionProofs(
                                                    Request.checksDefaults())
-                                             : LoopProofAssumption));
+                                             : assumed::ByLoops));
 }
 
 int reportFunctions(const CheckRequest &Request,

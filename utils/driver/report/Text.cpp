@@ -12,6 +12,7 @@
 #include "driver/support/Process.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
+#include "shared/ModelLimits.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -244,7 +245,7 @@ void FunctionPrinter::print(const TargetResult &F) {
   if (S == IsTrue && !F.preconditions().empty())
     Line += "; it needs " + join(F.preconditions(), "; ");
   for (const std::string &Each : F.assumptions())
-    if (S == IsTrue && Each != BareMetalAssumption)
+    if (S == IsTrue && Each != assumed::BareMetal)
       Line += "; " + Each;
 
   const OutputScope Printing;
@@ -318,18 +319,18 @@ void FunctionPrinter::printAll(const CheckRequest &Request,
     Ignored += F.Ignored.size();
     Tested += F.status() == IsUnknown && !F.worst().isConditional() &&
               F.CoveredPercent > 0u;
-    IsBareMetal |= is_contained(F.assumptions(), BareMetalAssumption);
+    IsBareMetal |= is_contained(F.assumptions(), assumed::BareMetal);
   }
   printRemainingWork(All, Request.Output.ListsFunctions && !HasLoops);
   if (HasLoops)
-    outs() << LoopProofAssumption << '\n';
+    outs() << assumed::ByLoops << '\n';
   else if (Count[IsTrue])
     outs() << describeFunctionProofs(Request.checksDefaults()) << '\n';
   if (IsConditional && !HasLoops && !Request.Output.ListsFunctions)
     outs() << "some proofs have preconditions or further assumptions, which "
               "--list functions shows\n";
   if (IsBareMetal)
-    outs() << BareMetalAssumption << '\n';
+    outs() << assumed::BareMetal << '\n';
   outs() << countOf(All.size(), "function") << ": " << Count[IsTrue]
          << " proved, " << (HoldsIf ? utostr(HoldsIf) + " conditional, " : "")
          << Count[IsFalse] << " violated, " << Count[IsUnknown] << " unknown";

@@ -4,6 +4,7 @@
 #include "driver/support/Defaults.h"
 #include "automaton/Parser.h"
 #include "driver/support/Property.h"
+#include "shared/ModelLimits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include <tuple>
@@ -65,9 +66,8 @@ std::string describeFunctionProofs(bool ForDefaults) {
           return Each.Name == P.Name;
         }))
       Unchecked.push_back(P.Finds);
-  return "proofs assume one thread, and that non-null pointers point to live, "
-         "initialized objects that overlap only if their types match; a "
-         "precondition may be stronger than necessary" +
+  return std::string(assumed::ByFunctions) +
+         "; a precondition may be stronger than necessary" +
          (Unchecked.empty() ? "" : "; not checked: " + join(Unchecked, ", "));
 }
 

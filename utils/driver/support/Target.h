@@ -39,12 +39,6 @@ std::vector<std::string> selectFlags(llvm::ArrayRef<std::string> Flags,
                                      llvm::StringRef Patterns,
                                      bool Matching = true);
 
-/// The assumption of every proof for a bare-metal target.
-constexpr char BareMetalAssumption[] =
-    "assuming that volatile accesses to numeric addresses are valid accesses "
-    "to devices, and that devices and interrupt handlers change only volatile "
-    "objects";
-
 } // namespace transver
 
 #endif

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "engines/loops/analysis/LoopCandidates.h"
+#include "shared/ModelLimits.h"
+#include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
 
@@ -80,9 +82,10 @@ static std::string assumptionFor(Slice &S, Ref Cursor) {
     });
   }
   return !Tested ? ""
-                 : std::string(Tested->Where.Size == 1 ? "the string"
-                                                       : "the array") +
-                       " that `" + Tested->Name.Text + "` reads is terminated";
+                 : formatv(assumed::Terminated,
+                           Tested->Where.Size == 1 ? "the string" : "the array",
+                           Tested->Name.Text)
+                       .str();
 }
 
 std::vector<RankingCandidate> guessRankingFunctions(Slice &S) {
@@ -136,7 +139,7 @@ std::vector<RankingCandidate> guessRankingFunctions(Slice &S) {
   append_range(All, Modular);
   append_range(All, ByAccess);
   if (S.Input)
-    All.push_back({S.Input->Head, S.Input->Name.Text, "the input is finite",
+    All.push_back({S.Input->Head, S.Input->Name.Text, assumed::FiniteInput,
                    /*IsGhost=*/true});
   return All;
 }

@@ -7,6 +7,8 @@
 #include "engines/loops/analysis/Lists.h"
 #include "engines/loops/analysis/Ranking.h"
 #include "engines/loops/analysis/WrapAround.h"
+#include "shared/ModelLimits.h"
+#include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
 
@@ -147,8 +149,7 @@ private:
         rank(Candidates) || (assumeInvariants(S, Z, {}), rank(Candidates)) ||
         rankEventually(Candidates) || rankWithoutStalls(Candidates);
     if (IsProved)
-      Result.Assumes.push_back(
-          "no array or string has more than 2^30 elements");
+      Result.Assumes.push_back(assumed::SmallArrays);
     return IsProved;
   }
 
@@ -163,10 +164,10 @@ private:
   /// Ignores the iterations with events that are assumed to happen finitely often.
   bool rankWithoutStalls(ArrayRef<RankingCandidate> Candidates) {
     const RankingCandidate Events[] = {
-        {any(S.StreamSteps), "the rest of the stream",
-         "the compression library is given a finite stream", /*IsGhost=*/true},
-        {S.stalls(), "the retries left",
-         "system calls eventually make progress or fail", /*IsGhost=*/true}};
+        {any(S.StreamSteps), "the rest of the stream", assumed::FiniteStream,
+         /*IsGhost=*/true},
+        {S.stalls(), "the retries left", assumed::SystemCallsProgress,
+         /*IsGhost=*/true}};
     std::vector<RankingCandidate> Chosen;
     for (const RankingCandidate &Each : Events) {
       if (isFalse(Each.Value))
@@ -387,9 +388,9 @@ bool LoopProver::proveForEachCaller(const Cycle &C, Scope Within,
   if (Calls.empty() || Calls.size() > MaxCallers)
     return false;
   LoopResult Joint = Result;
-  std::set<std::string> Assumes = {C.F->getName().str() +
-                                   "() is called only as in its file"},
-                        Rankings;
+  std::set<std::string>
+      Assumes = {formatv(assumed::LocalCallers, C.F->getName()).str()},
+      Rankings;
   LoopResult::Outcome Weakest = LoopResult::ProvedIf;
   for (const CallBase *Call : Calls) {
     if (!canSliceFrom(*Call, C))
