@@ -28,6 +28,7 @@
 #include "cfa/EvaluationOrder.h"
 #include "support/Compat.h"
 
+#include "support/ast/Children.h"
 #include "clang/Basic/Builtins.h"
 
 using namespace clang;
@@ -46,8 +47,7 @@ const Expr *stripTransparent(const Expr *E) {
 bool isLogical(const Expr *E) {
   if (const auto *B = dyn_cast<BinaryOperator>(E))
     return B->isLogicalOp();
-  const auto *U = dyn_cast<UnaryOperator>(E);
-  return U && U->getOpcode() == UO_LNot;
+  return operandOf(E, UO_LNot);
 }
 
 bool neverReturns(const CallExpr *E) {
@@ -231,9 +231,8 @@ void ExpressionEdges::place(const Expr *E, bool IsOperand, bool IsAccessed) {
     if (!Member->isArrow())
       return place(Member->getBase(), /*IsOperand=*/false, IsAccessed);
     value(Member->getBase(), /*IsAccessed=*/true);
-  } else if (const auto *U = dyn_cast<UnaryOperator>(E);
-             U && U->getOpcode() == UO_Deref) {
-    value(U->getSubExpr(), /*IsAccessed=*/!IsOperand);
+  } else if (const Expr *Pointer = operandOf(E, UO_Deref)) {
+    value(Pointer, /*IsAccessed=*/!IsOperand);
     if (IsOperand)
       return;
   } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
@@ -362,10 +361,9 @@ void ExpressionEdges::condition(const Expr *E, LocationId True,
                                 LocationId False) {
   for (;;) {
     E = stripConditionCasts(E);
-    if (const auto *U = dyn_cast<UnaryOperator>(E);
-        U && U->getOpcode() == UO_LNot) {
+    if (const Expr *Negated = operandOf(E, UO_LNot)) {
       std::swap(True, False);
-      E = U->getSubExpr();
+      E = Negated;
       continue;
     }
     if (const auto *B = dyn_cast<BinaryOperator>(E)) {

@@ -405,10 +405,9 @@ void StatementEdges::directive(const OMPExecutableDirective *S) {
     if (const auto *D =
             Captured ? dyn_cast_or_null<DeclStmt>(Captured->getPreInitStmt())
                      : nullptr) {
-      for (const Decl *Capture : D->decls())
-        if (const auto *V = dyn_cast<VarDecl>(Capture))
-          if (V->getInit())
-            Values.value(V->getInit());
+      for (const VarDecl *V : variablesDeclaredBy(D))
+        if (V->getInit())
+          Values.value(V->getInit());
       continue;
     }
     for (const Stmt *Child : C->children())

@@ -13,6 +13,7 @@
 #include "reduce/produce/PlainVariables.h"
 #include "reduce/produce/Produce.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 
@@ -37,10 +38,8 @@ const struct {
 void dumpCfas(raw_ostream &OS, ASTContext &Context, DumpKind Kind) {
   std::vector<std::unique_ptr<CFA>> Automata;
   std::vector<const CFA *> Pointers;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody() ||
-        Context.getSourceManager().isInSystemHeader(F->getLocation()))
+  for (const FunctionDecl *F : definedFunctions(Context)) {
+    if (Context.getSourceManager().isInSystemHeader(F->getLocation()))
       continue;
     Automata.push_back(CFA::build(*F, Context));
     Pointers.push_back(Automata.back().get());

@@ -31,13 +31,11 @@ public:
 private:
   void diagnoseUnit(ASTContext &Context) {
     std::vector<const Stmt *> Loops;
-    for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-      if (const auto *F = dyn_cast<FunctionDecl>(D);
-          F && F->doesThisDeclarationHaveABody())
-        forEachIn(F->getBody(), [&](const Stmt *S) {
-          if (isa<ForStmt, WhileStmt, DoStmt>(S) && isOfInterest(*F, *S))
-            Loops.push_back(S);
-        });
+    for (const FunctionDecl *F : definedFunctions(Context))
+      forEachIn(F->getBody(), [&](const Stmt *S) {
+        if (isa<ForStmt, WhileStmt, DoStmt>(S) && isOfInterest(*F, *S))
+          Loops.push_back(S);
+      });
     if (Loops.empty())
       return;
     UnitCFAs CFAs(Context);

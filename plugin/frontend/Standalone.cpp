@@ -15,6 +15,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "weave/unit/OtherUnits.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
@@ -36,9 +37,8 @@ using Functions = std::vector<const FunctionDecl *>;
 
 static Functions findExternalFunctions(const ASTContext &Context) {
   Functions Found;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody() && F->isExternallyVisible() &&
+  for (const FunctionDecl *F : definedFunctions(Context))
+    if (F->isExternallyVisible() &&
         (!F->isInlined() || F->isInlineDefinitionExternallyVisible()) &&
         !Context.getSourceManager().isInSystemHeader(F->getLocation()) &&
         !isProgramEnd(F->getName()) &&

@@ -27,8 +27,7 @@ namespace {
 bool mayCallExit(const Stmt *S) {
   bool Exits = false;
   const auto Note = [&](const Stmt *Part) {
-    const auto *Call = dyn_cast<CallExpr>(Part);
-    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    const FunctionDecl *F = directCalleeOf(Part);
     Exits |= F && has(*F, Trait::Exits);
     return F;
   };
@@ -86,11 +85,9 @@ StringRef describeImpreciseStmt(const Stmt &S, const ASTContext &Context) {
     return "an exit within a declaration";
   if (isProgramArgument(targetOf(&S)))
     return "a write to the arguments of main()";
-  if (const auto *Declaration = dyn_cast<DeclStmt>(&S))
-    for (const Decl *D : Declaration->decls())
-      if (const auto *V = dyn_cast<VarDecl>(D);
-          V && !describeImpreciseVariable(*V).empty())
-        return describeImpreciseVariable(*V);
+  for (const VarDecl *V : variablesDeclaredBy(&S))
+    if (!describeImpreciseVariable(*V).empty())
+      return describeImpreciseVariable(*V);
   if (const auto *Call = dyn_cast<CallExpr>(&S);
       Call && Call->getDirectCallee() &&
       has(*Call->getDirectCallee(), Trait::ExtendsAllocation))

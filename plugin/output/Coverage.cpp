@@ -3,6 +3,7 @@
 
 #include "output/Coverage.h"
 #include "support/Compat.h"
+#include "support/ast/Children.h"
 #include "support/source/Printer.h"
 #include "llvm/IR/Constants.h"
 #include "llvm/IR/Module.h"
@@ -272,10 +273,7 @@ void recordTokenOrigins(ASTContext &Context, const TokenBuffer &Tokens,
   };
   Origins Found;
   llvm::StringMap<unsigned> Numbers;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody())
-      continue;
+  for (const FunctionDecl *F : definedFunctions(Context)) {
     const TokenRange Body = Tokens.rangeOf(F->getBody()->getSourceRange());
     const SourceLocation Begin =
         SM.getExpansionLoc(F->getBody()->getBeginLoc());

@@ -39,9 +39,8 @@ bool isDiscarded(const Expr *Read, const Stmt *Whole) {
     E = E->IgnoreParens();
     if (E == Read)
       return true;
-    if (const auto *Cast = dyn_cast<CastExpr>(E);
-        Cast && Cast->getCastKind() == CK_ToVoid) {
-      E = Cast->getSubExpr();
+    if (const Expr *Operand = operandOf(E, CK_ToVoid)) {
+      E = Operand;
     } else if (const auto *B = dyn_cast<BinaryOperator>(E);
                B && B->getOpcode() == BO_Comma) {
       if (isDiscarded(Read, B->getLHS()))

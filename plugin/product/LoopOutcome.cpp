@@ -27,9 +27,8 @@ LoopOutcome decide(const Expr *Cond, const Expr *Atom, bool Truth,
     Found = true;
     return Truth ? LoopOutcome::Continues : LoopOutcome::Exits;
   }
-  if (const auto *U = dyn_cast<UnaryOperator>(Cond))
-    if (U->getOpcode() == UO_LNot)
-      return negate(decide(U->getSubExpr(), Atom, Truth, Found));
+  if (const Expr *Negated = operandOf(Cond, UO_LNot))
+    return negate(decide(Negated, Atom, Truth, Found));
   if (const auto *B = dyn_cast<BinaryOperator>(Cond)) {
     if (B->getOpcode() == BO_Comma)
       return decide(B->getRHS(), Atom, Truth, Found);
@@ -69,16 +68,6 @@ LoopOutcome loopOutcome(const Edge &E) {
   bool Found;
   return Cond && Atom ? decide(Cond, Atom, E.Op.Truth, Found)
                       : LoopOutcome::Undecided;
-}
-
-const Stmt *loopBody(const Stmt *S) {
-  if (const auto *While = dyn_cast_or_null<WhileStmt>(S))
-    return While->getBody();
-  if (const auto *For = dyn_cast_or_null<ForStmt>(S))
-    return For->getBody();
-  if (const auto *Do = dyn_cast_or_null<DoStmt>(S))
-    return Do->getBody();
-  return nullptr;
 }
 
 bool beginsIteration(const Location &L) {

@@ -29,10 +29,6 @@ LoopOutcome loopOutcome(const Edge &E);
 /// such loops, the trigger `cond` matches at the start of the body.
 bool beginsIteration(const Location &L);
 
-/// Returns the body of S if it is a `while`, `for` or `do`, and null otherwise.
-/// S may be null.
-const clang::Stmt *loopBody(const clang::Stmt *S);
-
 } // namespace transver
 
 #endif

@@ -331,9 +331,8 @@ void warnOfUnseenCalls(const Automaton &A, ASTContext &Context) {
   UnseenCalls Finder;
   Finder.A = &A;
   Finder.Seen = callPatternsOf(A);
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody() || isModelCode(*F) ||
+  for (const FunctionDecl *F : definedFunctions(Context)) {
+    if (isModelCode(*F) ||
         Context.getSourceManager().isInSystemHeader(F->getLocation()))
       continue;
     Finder.Caller = F;

@@ -7,6 +7,7 @@
 #include "product/EdgeMatcher.h"
 #include "product/Reachability.h"
 #include "support/Library.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/SetVector.h"
@@ -34,26 +35,24 @@ bool Site::anyAlternative(
 }
 
 UnitCFAs::UnitCFAs(ASTContext &Context) : Context(Context) {
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D)) {
-      if (F->doesThisDeclarationHaveABody()) {
-        Index[F] = Functions.size();
-        Functions.push_back({F, nullptr});
-        HasMain |= F->isMain();
-      }
-      CallsMain |= F->isMain() && F->isReferenced();
-      HasExitHandlers |=
-          F->hasAttr<DestructorAttr>() ||
-          (F->isMain() && llvm::any_of(F->decls(),
-                                       [](const Decl *Local) {
-                                         return Local->hasAttr<CleanupAttr>();
-                                       })) ||
-          (F->getIdentifier() && F->isReferenced() && !F->hasBody() &&
-           // With exit handlers or pthread_exit, the program may end at a point
-           // that has no CFA edge.
-           (has(*F, Trait::RegistersExitHandler) ||
-            has(*F, Trait::ExitsThread)));
+  for (const FunctionDecl *F : fileScopeDecls<FunctionDecl>(Context)) {
+    if (F->doesThisDeclarationHaveABody()) {
+      Index[F] = Functions.size();
+      Functions.push_back({F, nullptr});
+      HasMain |= F->isMain();
     }
+    CallsMain |= F->isMain() && F->isReferenced();
+    HasExitHandlers |=
+        F->hasAttr<DestructorAttr>() ||
+        (F->isMain() && llvm::any_of(F->decls(),
+                                     [](const Decl *Local) {
+                                       return Local->hasAttr<CleanupAttr>();
+                                     })) ||
+        (F->getIdentifier() && F->isReferenced() && !F->hasBody() &&
+         // With exit handlers or pthread_exit, the program may end at a point
+         // that has no CFA edge.
+         (has(*F, Trait::RegistersExitHandler) || has(*F, Trait::ExitsThread)));
+  }
 }
 
 UnitCFAs::~UnitCFAs() = default;
@@ -71,9 +70,8 @@ bool UnitCFAs::isAddressTaken(const VarDecl *V) {
     KnowsAddresses = true;
     for (const Function &F : Functions)
       addressesTakenIn(F.Decl->getBody(), AddressTaken);
-    for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-      if (const auto *Global = dyn_cast<VarDecl>(D))
-        addressesTakenIn(Global->getInit(), AddressTaken);
+    for (const VarDecl *Global : fileScopeDecls<VarDecl>(Context))
+      addressesTakenIn(Global->getInit(), AddressTaken);
   }
   return AddressTaken.count(V->getCanonicalDecl());
 }

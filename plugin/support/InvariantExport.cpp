@@ -28,16 +28,12 @@ llvm::SetVector<const VarDecl *> variablesIn(const Stmt *S) {
 /// Returns the condition and body of S, or nulls if S is not a loop that can
 /// iterate.
 std::pair<const Expr *, const Stmt *> getLoopParts(const Stmt *S) {
-  if (const auto *For = dyn_cast<ForStmt>(S))
-    return {For->getCond(), For->getBody()};
-  if (const auto *While = dyn_cast<WhileStmt>(S))
-    return {While->getCond(), While->getBody()};
   const auto *Do = dyn_cast<DoStmt>(S);
   const auto *Zero =
       Do ? dyn_cast<IntegerLiteral>(Do->getCond()->IgnoreParens()) : nullptr;
-  if (!Do || (Zero && Zero->getValue() == 0))
+  if (!loopBody(S) || (Zero && Zero->getValue() == 0))
     return {};
-  return {Do->getCond(), Do->getBody()};
+  return {controllingExpression(S), loopBody(S)};
 }
 
 } // namespace
@@ -118,9 +114,8 @@ private:
 };
 
 LoopHeads::LoopHeads(const ASTContext &Context) : Context(Context) {
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody() && !isModelCode(*F) &&
+  for (const FunctionDecl *F : definedFunctions(Context))
+    if (!isModelCode(*F) &&
         !Context.getSourceManager().isInSystemHeader(F->getLocation()))
       Finder(*this, *F);
 }
@@ -196,9 +191,8 @@ std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
     return !UpTo || !V->getType()->isIntegerType() || !names(Outer, *V);
   });
   forEachIn(Own.Function->getBody(), [&](const Stmt *S) {
-    if (const auto *U = dyn_cast<UnaryOperator>(S);
-        U && U->getOpcode() == UO_AddrOf)
-      AddressTaken.insert(namedVariable(U->getSubExpr()));
+    if (const Expr *Object = operandOf(S, UO_AddrOf))
+      AddressTaken.insert(namedVariable(Object));
   });
   const auto Pass = [&](const Stmt *S) {
     const Expr *Target = targetOf(S);

@@ -7,6 +7,7 @@
 #include "support/Compat.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
@@ -86,8 +87,7 @@ bool has(const FunctionDecl &F, Trait T) {
 
 bool namesAny(ASTContext &Unit, Trait T) {
   return anyInUserCode(Unit, [&](const Stmt *S) {
-    const auto *Name = dyn_cast<DeclRefExpr>(S);
-    const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+    const auto *F = declOf<FunctionDecl>(S);
     return F && !hasOwnBody(*F) && has(*F, T);
   });
 }

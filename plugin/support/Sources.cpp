@@ -187,9 +187,8 @@ bool mayRecurse(const FunctionDecl &F) {
 
 /// Returns true if a loop or a recursion may extend a file while it reads it.
 bool mayFeedItself(ASTContext &Unit) {
-  for (const Decl *D : Unit.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody() || isModelCode(*F))
+  for (const FunctionDecl *F : definedFunctions(Unit)) {
+    if (isModelCode(*F))
       continue;
     if (anyIn(F->getBody(), [](const Stmt *S) {
           return isa<WhileStmt, DoStmt, ForStmt>(S) && readsAndWrites(*S);
@@ -228,8 +227,7 @@ static bool mayOpenFile(ArrayRef<const CallExpr *> Calls) {
   const auto Scan = [&](const Stmt *S) {
     if (const auto *Call = dyn_cast<CallExpr>(S))
       Opens |= !Call->getDirectCallee();
-    const auto *Name = dyn_cast<DeclRefExpr>(S);
-    const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+    const auto *F = declOf<FunctionDecl>(S);
     Opens |= F && has(*F, Trait::TakesFileName);
     if (F && hasOwnBody(*F))
       Reached.insert(F->getDefinition());
@@ -255,9 +253,8 @@ bool mayRepeatInput(ASTContext &Unit) {
   if (mayRereadInput(Unit) || namesAny(Unit, Trait::ConsumesNoInput))
     return true;
   llvm::DenseSet<const Stmt *> Cycles;
-  for (const Decl *D : Unit.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
+  for (const FunctionDecl *F : definedFunctions(Unit))
+    if (!isModelCode(*F))
       forEachIn(F->getBody(), [&](const Stmt *S) {
         if (isa<WhileStmt, DoStmt, ForStmt, LabelStmt>(S))
           Cycles.insert(isa<LabelStmt>(S) ? F->getBody() : S);
@@ -274,10 +271,8 @@ bool mayRepeatInput(ASTContext &Unit) {
     return true;
   Repeated.clear();
   if (namesAny(Unit, Trait::TakesFileName))
-    for (const Decl *D : Unit.getTranslationUnitDecl()->decls())
-      if (const auto *F = dyn_cast<FunctionDecl>(D);
-          F && F->doesThisDeclarationHaveABody() && !isModelCode(*F) &&
-          mayRecurse(*F))
+    for (const FunctionDecl *F : definedFunctions(Unit))
+      if (!isModelCode(*F) && mayRecurse(*F))
         AddCalls(F->getBody());
   return mayOpenFile(Repeated);
 }

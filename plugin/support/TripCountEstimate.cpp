@@ -17,8 +17,7 @@ namespace {
 using Number = std::optional<int64_t>;
 
 const VarDecl *variable(const Expr *E) {
-  const auto *Name = dyn_cast<DeclRefExpr>(E->IgnoreParenImpCasts());
-  return Name ? dyn_cast<VarDecl>(Name->getDecl()) : nullptr;
+  return declOf<VarDecl>(E->IgnoreParenImpCasts());
 }
 
 /// How one iteration changes a variable.

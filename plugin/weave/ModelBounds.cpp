@@ -16,13 +16,11 @@ namespace transver {
 /// whether a call of it may be reachable.
 static llvm::MapVector<StringRef, bool> collectBounds(const UnitWeave &Unit) {
   llvm::MapVector<StringRef, bool> Bounds;
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody() || !isModelCode(*F))
+  for (const FunctionDecl *F : definedFunctions(Unit.Context)) {
+    if (!isModelCode(*F))
       continue;
     forEachIn(F->getBody(), [&](const Stmt *S) {
-      const auto *Call = dyn_cast<CallExpr>(S);
-      const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
+      const FunctionDecl *Callee = directCalleeOf(S);
       if (Callee && Callee->getIdentifier() &&
           compat::startsWith(Callee->getName(), ModelLimitPrefix))
         Bounds[Callee->getName()] |=

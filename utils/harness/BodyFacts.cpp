@@ -100,10 +100,9 @@ private:
     } else if (const Expr *Target = targetOf(&E)) {
       if (!restoresMember(E))
         noteWrite(*Target);
-    } else if (const auto *Unary = dyn_cast<UnaryOperator>(&E);
-               Unary && Unary->getOpcode() == UO_AddrOf &&
-               Unary->getSubExpr()->getType()->isScalarType()) {
-      addMember(Facts.WrittenMembers, *Unary->getSubExpr());
+    } else if (const Expr *Object = operandOf(&E, UO_AddrOf);
+               Object && Object->getType()->isScalarType()) {
+      addMember(Facts.WrittenMembers, *Object);
     }
     if (E.getType()->isPointerType() && isComparedWithZero(E))
       addMember(Facts.NullTestedMembers, E);
@@ -192,9 +191,8 @@ private:
         continue;
       const Expr *Test =
           (If ? If->getCond() : Select->getCond())->IgnoreParenImpCasts();
-      if (const auto *Not = dyn_cast<UnaryOperator>(Test);
-          Not && Not->getOpcode() == UO_LNot)
-        Test = Not->getSubExpr();
+      if (const Expr *Negated = operandOf(Test, UO_LNot))
+        Test = Negated;
       else if (const auto *Compare = dyn_cast<BinaryOperator>(Test);
                Compare && Compare->isComparisonOp() &&
                signOf(*Compare->getRHS()) <= 0)
@@ -429,9 +427,8 @@ std::string successCondition(const FunctionDecl &F, unsigned Depth = 0) {
             variableOf(Return->getRetValue()->IgnoreParenImpCasts());
         V && api::mentions(V->getName(), "ok success valid found"))
       return "!= 0";
-    const auto *Call =
-        dyn_cast<CallExpr>(Return->getRetValue()->IgnoreParenCasts());
-    if (const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
+    if (const FunctionDecl *Callee =
+            directCalleeOf(Return->getRetValue()->IgnoreParenCasts());
         Callee && Callee->hasBody(Callee) && Depth < 4)
       return successCondition(*Callee, Depth + 1);
     if (Return->getRetValue()->isKnownToHaveBooleanValue())

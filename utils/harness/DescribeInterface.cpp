@@ -6,6 +6,7 @@
 #include "harness/api/Names.h"
 #include "shared/Wildcards.h"
 #include "support/Compat.h"
+#include "support/ast/Children.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/Support/FileSystem.h"
@@ -21,9 +22,8 @@ public:
   explicit InterfaceDescriber(ASTContext &Context)
       : Context(Context), SM(Context.getSourceManager()) {
     llvm::DenseMap<FileID, SourceLocation> LastPrototype;
-    for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
-      const auto *F = dyn_cast<FunctionDecl>(D);
-      if (!F || !F->isExternallyVisible() || F->isInlined())
+    for (const FunctionDecl *F : fileScopeDecls<FunctionDecl>(Context)) {
+      if (!F->isExternallyVisible() || F->isInlined())
         continue;
       const SourceLocation At = SM.getExpansionLoc(F->getLocation());
       const FileID File = SM.getFileID(At);
@@ -256,10 +256,8 @@ api::Interface describeInterface(ASTContext &Context, const TokenBuffer &Tokens,
   }
   InterfaceDescriber Describer(Context);
   api::Interface Unit;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody() &&
-        !Context.getSourceManager().isInSystemHeader(F->getLocation()))
+  for (const FunctionDecl *F : definedFunctions(Context))
+    if (!Context.getSourceManager().isInSystemHeader(F->getLocation()))
       Unit.Functions.emplace_back(Describer.describe(*F)).Preconditions =
           Stated.lookup(F->getName());
   Unit.Records = Describer.describeRecords();

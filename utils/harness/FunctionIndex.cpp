@@ -33,10 +33,7 @@ public:
     std::vector<const FunctionDecl *> Functions;
     std::string Around;
     TokenIndex At = 0;
-    for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
-      const auto *F = dyn_cast<FunctionDecl>(D);
-      if (!F || !F->doesThisDeclarationHaveABody())
-        continue;
+    for (const FunctionDecl *F : definedFunctions(Context)) {
       // Tokens outside all function bodies may affect every function.
       const TokenRange Body = Tokens.rangeOf(F->getBody()->getSourceRange());
       if (Body.Begin >= At && !Body.empty()) {

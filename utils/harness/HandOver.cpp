@@ -27,8 +27,7 @@ static bool isCompound(QualType T) {
 }
 
 static const VarDecl *localVariableOf(const Expr *E) {
-  const auto *Name = dyn_cast<DeclRefExpr>(E->IgnoreParenImpCasts());
-  const auto *V = Name ? dyn_cast<VarDecl>(Name->getDecl()) : nullptr;
+  const auto *V = declOf<VarDecl>(E->IgnoreParenImpCasts());
   return V && V->hasLocalStorage() ? V : nullptr;
 }
 

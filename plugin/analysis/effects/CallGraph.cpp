@@ -4,6 +4,7 @@
 #include "analysis/effects/CallGraph.h"
 #include "support/Library.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/CharInfo.h"
 #include "llvm/ADT/SCCIterator.h"
@@ -93,8 +94,8 @@ CallGraph::Node CallGraph::nodeOf(const FunctionDecl &F) const {
 CallGraph::Node CallGraph::nodeOf(const CallExpr &Call) const {
   if (const FunctionDecl *F = Call.getDirectCallee())
     return nodeOf(*F);
-  const auto *Ref = dyn_cast<DeclRefExpr>(Call.getCallee()->IgnoreParenCasts());
-  const auto *Named = Ref ? dyn_cast<FunctionDecl>(Ref->getDecl()) : nullptr;
+  const auto *Named =
+      declOf<FunctionDecl>(Call.getCallee()->IgnoreParenCasts());
   if (Named && !CallTargets::acceptsArguments(*Named, Call.getNumArgs()))
     return nodeOf(*Named);
   return pointerNode(Call.getNumArgs());
@@ -187,9 +188,8 @@ void CallGraph::addEdge(Node From, Node To) {
 /// Creates all nodes, and the edges from the function definitions.
 void CallGraph::addFunctions() {
   unsigned MaxParams = 0;
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->getIdentifier())
+  for (const FunctionDecl *F : fileScopeDecls<FunctionDecl>(Unit.Context)) {
+    if (!F->getIdentifier())
       continue;
     MaxParams = std::max(MaxParams, F->getNumParams());
     // An inline definition, such as a _FORTIFY_SOURCE wrapper, emits no symbol.

@@ -104,10 +104,9 @@ void forEachOperandVariable(const Expr *E,
       forEachOperandVariable(Cast->getSubExpr(), Found);
     return;
   }
-  if (const auto *U = dyn_cast<UnaryOperator>(E);
-      U && U->getOpcode() == UO_AddrOf &&
-      isa<CompoundLiteralExpr>(stripWrappers(U->getSubExpr())))
-    return forEachOperandVariable(U->getSubExpr(), Found);
+  if (const Expr *Object = operandOf(E, UO_AddrOf);
+      Object && isa<CompoundLiteralExpr>(stripWrappers(Object)))
+    return forEachOperandVariable(Object, Found);
   if (hasEdge(E))
     return;
   if (const auto *List = dyn_cast<InitListExpr>(E)) {
@@ -243,11 +242,9 @@ private:
       Child = P;
     if (!P)
       return Always;
-    if (const auto *Decls = dyn_cast<DeclStmt>(P))
-      for (const Decl *D : Decls->decls())
-        if (const auto *V = dyn_cast<VarDecl>(D))
-          if (V->getInit() == Child && V->hasLocalStorage())
-            return {Sink::Kind::IfLive, V};
+    for (const VarDecl *V : variablesDeclaredBy(P))
+      if (V->getInit() == Child && V->hasLocalStorage())
+        return {Sink::Kind::IfLive, V};
     if (isa<ForStmt, IfStmt, WhileStmt, DoStmt>(P))
       return controllingExpression(P) == Child ? Always : Never;
     if (const auto *Block = dyn_cast<CompoundStmt>(P))
@@ -266,9 +263,8 @@ private:
   /// True if E is the address of a compound literal or of a part of one.
   static bool isLiteralAddress(const Expr *E) {
     E = stripWrappers(E->IgnoreParenCasts());
-    if (const auto *U = dyn_cast<UnaryOperator>(E);
-        U && U->getOpcode() == UO_AddrOf)
-      E = stripWrappers(U->getSubExpr());
+    if (const Expr *Object = operandOf(E, UO_AddrOf))
+      E = stripWrappers(Object);
     else if (!E->getType()->isArrayType())
       return false;
     while (true) {
@@ -450,9 +446,8 @@ private:
       if (U->getOpcode() == UO_AddrOf) {
         // `&*p` reads only p.
         const Expr *Operand = stripWrappers(U->getSubExpr());
-        if (const auto *Star = dyn_cast<UnaryOperator>(Operand);
-            Star && Star->getOpcode() == UO_Deref)
-          read(Star->getSubExpr(), valueSink(U));
+        if (const Expr *Pointer = operandOf(Operand, UO_Deref))
+          read(Pointer, valueSink(U));
         if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(Operand)) {
           read(Subscript->getLHS(), Always);
           read(Subscript->getRHS(), Always);

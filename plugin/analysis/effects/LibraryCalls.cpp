@@ -4,6 +4,7 @@
 #include "analysis/effects/LibraryCalls.h"
 #include "support/Formats.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
 #include "clang/Basic/SourceManager.h"
@@ -132,8 +133,7 @@ bool isInlineLibraryFunction(const FunctionDecl &F) {
 }
 
 const FunctionDecl *errnoFunction(const Expr &E) {
-  const auto *Call = dyn_cast<CallExpr>(E.IgnoreParens());
-  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+  const FunctionDecl *F = directCalleeOf(E.IgnoreParens());
   return F && !F->hasBody() && has(*F, Trait::ReturnsErrnoAddress) ? F
                                                                    : nullptr;
 }

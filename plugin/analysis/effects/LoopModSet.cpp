@@ -61,8 +61,7 @@ const VarDecl *LoopModSet::pointerOfCell(const Expr *E) {
   const auto *Load = dyn_cast<ImplicitCastExpr>(Part.Pointer->IgnoreParens());
   if (!Load || Load->getCastKind() != CK_LValueToRValue)
     return nullptr;
-  const auto *Ref = dyn_cast<DeclRefExpr>(Load->getSubExpr()->IgnoreParens());
-  return Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
+  return declOf<VarDecl>(Load->getSubExpr()->IgnoreParens());
 }
 
 ProgramWrites::ProgramWrites(UnitCFAs &Unit)
@@ -392,11 +391,8 @@ void LoopModSet::plan(Region &R) {
 }
 
 const Expr *LoopModSet::variablePassedByAddress(const Expr *Argument) {
-  const auto *U = dyn_cast<UnaryOperator>(Argument->IgnoreParenCasts());
-  if (!U || U->getOpcode() != UO_AddrOf)
-    return nullptr;
-  return namedVariable(U->getSubExpr()) ? U->getSubExpr()->IgnoreParens()
-                                        : nullptr;
+  const Expr *Object = operandOf(Argument->IgnoreParenCasts(), UO_AddrOf);
+  return Object && namedVariable(Object) ? Object->IgnoreParens() : nullptr;
 }
 
 /// Handles a call of an external function. A variable that is passed as `&v` is

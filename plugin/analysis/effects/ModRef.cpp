@@ -54,9 +54,8 @@ static bool isFrameAddress(const Expr *E) {
     return Id == Builtin::BI__builtin_frame_address ||
            Id == Builtin::BI__builtin_alloca || Id == Builtin::BIalloca;
   }
-  if (const auto *U = dyn_cast<UnaryOperator>(E))
-    if (U->getOpcode() == UO_AddrOf)
-      E = U->getSubExpr();
+  if (const Expr *Object = operandOf(E, UO_AddrOf))
+    E = Object;
   const VarDecl *V = E->getType()->isArrayType() || isa<DeclRefExpr>(E)
                          ? baseVariable(E)
                          : nullptr;
@@ -356,10 +355,7 @@ UnitEffects::UnitEffects(UnitCFAs &Unit, const EffectOptions &Opts)
   for (StringRef Name : functionsOf(Trait::OpensMemoryStream))
     if (const FunctionDecl *F = functionNamed(Name, Unit.Context))
       HasMemoryStreams |= F->isReferenced();
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
-    const auto *V = dyn_cast<VarDecl>(D);
-    if (!V)
-      continue;
+  for (const VarDecl *V : fileScopeDecls<VarDecl>(Unit.Context)) {
     Aliases |= isAlias(*V) || V->hasAttr<AsmLabelAttr>();
     // Another unit may pass in its address.
     if (!Targets.hasMain() && V->isExternallyVisible() && V->isReferenced() &&

@@ -168,17 +168,16 @@ private:
     if (const auto *B = dyn_cast<BinaryOperator>(&S);
         B && (B->isShiftOp() || B->isShiftAssignOp()))
       To.MayFail |= !B->getRHS()->isEvaluatable(Unit.Context);
-    if (const auto *Load = dyn_cast<CastExpr>(&S);
-        Load && Load->getCastKind() == CK_LValueToRValue) {
-      const Expr *Pointer = rootOf(Load->getSubExpr()).Pointer;
+    if (const Expr *Operand = operandOf(&S, CK_LValueToRValue)) {
+      const Expr *Pointer = rootOf(Operand).Pointer;
       const auto *From =
           Pointer ? dyn_cast<CallExpr>(Pointer->IgnoreParens()) : nullptr;
       // A callee reads errno after a call of its own.
       To.ReadsErrno |=
           !ForCaller && From && From->getDirectCallee() &&
           has(*From->getDirectCallee(), Trait::ReturnsErrnoAddress);
-      To.MayFail |= isIndirect(Load->getSubExpr());
-      addPlace(Load->getSubExpr(), ForCaller, To.Reads);
+      To.MayFail |= isIndirect(Operand);
+      addPlace(Operand, ForCaller, To.Reads);
     } else if (const Expr *Target = targetOf(&S)) {
       addPlace(Target, ForCaller, To.Writes);
     } else if (const auto *Next = dyn_cast<VAArgExpr>(&S)) {
@@ -245,10 +244,8 @@ private:
     };
     if (const auto *B = dyn_cast<BinaryOperator>(&S); B && B->isAssignmentOp())
       Relate(namedVariable(B->getLHS()), B->getRHS());
-    if (const auto *Decls = dyn_cast<DeclStmt>(&S))
-      for (const Decl *D : Decls->decls())
-        if (const auto *V = dyn_cast<VarDecl>(D))
-          Relate(V, V->getInit());
+    for (const VarDecl *V : variablesDeclaredBy(&S))
+      Relate(V, V->getInit());
   }
 
   /// Returns the footprint of \p S, and sets Found if a part of it depends on the order.

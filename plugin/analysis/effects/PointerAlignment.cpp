@@ -304,8 +304,7 @@ private:
     return Wraps;
   }
   static bool isAllocation(const Expr *E) {
-    const auto *Call = dyn_cast<CallExpr>(E->IgnoreParens());
-    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    const FunctionDecl *F = directCalleeOf(E->IgnoreParens());
     return F && (isAllocator(*F) || wrapsAllocator(*F));
   }
   /// Returns true if \p Call resizes memory of another type, which is then read

@@ -479,10 +479,9 @@ void PointsTo::walk(const Stmt *S) {
   }
   if (isa<AsmStmt>(S))
     problem("assembly code", S->getBeginLoc());
-  if (const auto *D = dyn_cast<DeclStmt>(S)) {
-    for (const Decl *Each : D->decls())
-      if (const auto *V = dyn_cast<VarDecl>(Each))
-        declare(V);
+  if (isa<DeclStmt>(S)) {
+    for (const VarDecl *V : variablesDeclaredBy(S))
+      declare(V);
     return;
   }
   if (const auto *R = dyn_cast<ReturnStmt>(S))
@@ -510,9 +509,8 @@ PointsTo::PointsTo(UnitCFAs &Unit)
   Variadic = Sets.newNode();
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     Results.push_back(Sets.newNode());
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
-    if (const auto *V = dyn_cast<VarDecl>(D))
-      declare(V);
+  for (const VarDecl *V : fileScopeDecls<VarDecl>(Unit.Context))
+    declare(V);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const FunctionDecl *F = Unit.Functions[I].Decl;
     if (!F->isMain())

@@ -284,13 +284,11 @@ std::string findUntrackedUninitRead(ASTContext &Context, bool IsOpen) {
   const FunctionDecl *Main = nullptr;
   // Whether the program has constructor or destructor functions.
   bool RunsOthers = false;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D)) {
-      RunsOthers |=
-          F->hasAttr<ConstructorAttr>() || F->hasAttr<DestructorAttr>();
-      if (F->isMain() && F->doesThisDeclarationHaveABody())
-        Main = F;
-    }
+  for (const FunctionDecl *F : fileScopeDecls<FunctionDecl>(Context)) {
+    RunsOthers |= F->hasAttr<ConstructorAttr>() || F->hasAttr<DestructorAttr>();
+    if (F->isMain() && F->doesThisDeclarationHaveABody())
+      Main = F;
+  }
   Decls Code;
   if (Main && !RunsOthers && !IsOpen)
     Code = reachedFrom(*Main);

@@ -111,13 +111,12 @@ private:
     if (const auto *Block = dyn_cast<BlockExpr>(S))
       for (const BlockDecl::Capture &C : Block->getBlockDecl()->captures())
         Irregular.insert(C.getVariable()->getCanonicalDecl());
-    if (const auto *Declaration = dyn_cast<DeclStmt>(S))
-      for (const Decl *D : Declaration->decls())
-        if (const auto *V = dyn_cast<VarDecl>(D); V && V->hasLocalStorage()) {
-          Declared.push_back(V);
-          if (Depth > 1)
-            Open.push_back(V);
-        }
+    for (const VarDecl *V : variablesDeclaredBy(S))
+      if (V->hasLocalStorage()) {
+        Declared.push_back(V);
+        if (Depth > 1)
+          Open.push_back(V);
+      }
     if (const auto *Label = dyn_cast<LabelStmt>(S))
       Labels.push_back({Label->getDecl(), Open});
     if (const auto *Goto = dyn_cast<GotoStmt>(S))

@@ -12,8 +12,7 @@ using namespace clang;
 namespace transver::races {
 
 bool isAllocation(const Expr *E) {
-  const auto *Call = dyn_cast<CallExpr>(E->IgnoreParenCasts());
-  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+  const FunctionDecl *F = directCalleeOf(E->IgnoreParenCasts());
   if (!F || !F->getIdentifier())
     return false;
   // A call that may fail goes through a wrapper such as `__model_malloc_1`.
@@ -28,9 +27,8 @@ std::string spellConstantAddress(const Expr *Pointer, ASTContext &Context) {
   const Expr *E = Pointer->IgnoreParenImpCasts();
   if (E->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent))
     return "0";
-  if (const auto *U = dyn_cast<UnaryOperator>(E);
-      U && U->getOpcode() == UO_AddrOf)
-    E = U->getSubExpr()->IgnoreParens();
+  if (const Expr *Object = operandOf(E, UO_AddrOf))
+    E = Object->IgnoreParens();
   else if (!E->getType()->isFunctionType())
     return "";
   const auto *Name = dyn_cast<DeclRefExpr>(E);

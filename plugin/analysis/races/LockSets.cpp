@@ -24,9 +24,8 @@ static StringRef identifierOf(const FunctionDecl &F) {
 /// Returns the reference to the function that \p E names, or null.
 static const DeclRefExpr *functionReferenceIn(const Expr *E) {
   E = E->IgnoreParenCasts();
-  if (const auto *U = dyn_cast<UnaryOperator>(E);
-      U && U->getOpcode() == UO_AddrOf)
-    E = U->getSubExpr()->IgnoreParens();
+  if (const Expr *Object = operandOf(E, UO_AddrOf))
+    E = Object->IgnoreParens();
   const auto *Name = dyn_cast<DeclRefExpr>(E);
   return Name && isa<FunctionDecl>(Name->getDecl()) ? Name : nullptr;
 }

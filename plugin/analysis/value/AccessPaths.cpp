@@ -55,9 +55,8 @@ private:
     if (T.isVolatileQualified() || T->isAtomicType() ||
         T->isVariablyModifiedType())
       return false;
-    if (const auto *Load = dyn_cast<CastExpr>(&E);
-        Load && Load->getCastKind() == CK_LValueToRValue) {
-      if (const int Slot = Values.slotOf(Load->getSubExpr()); Slot >= 0)
+    if (const Expr *Operand = operandOf(&E, CK_LValueToRValue)) {
+      if (const int Slot = Values.slotOf(Operand); Slot >= 0)
         Path.Inputs.push_back(Slot);
       else
         Path.IsNested = true;

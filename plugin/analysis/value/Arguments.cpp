@@ -83,9 +83,8 @@ public:
       const QualType T =
           IsNamed ? F->getParamDecl(I)->getType() : Argument->getType();
       Argument = Argument->IgnoreParenCasts();
-      const auto *Place = dyn_cast<UnaryOperator>(Argument);
-      if (Place && Place->getOpcode() == UO_AddrOf)
-        Argument = Place->getSubExpr();
+      if (const Expr *Object = operandOf(Argument, UO_AddrOf))
+        Argument = Object;
       else if (!Argument->getType()->isArrayType() &&
                !isa<IntegerLiteral>(Argument))
         Argument = nullptr;

@@ -16,10 +16,8 @@ using namespace clang;
 namespace transver {
 
 const VarDecl *addressedVariable(const Expr *E) {
-  const auto *Place = dyn_cast<UnaryOperator>(E->IgnoreParenCasts());
-  return Place && Place->getOpcode() == UO_AddrOf
-             ? namedVariable(Place->getSubExpr())
-             : nullptr;
+  const Expr *Object = operandOf(E->IgnoreParenCasts(), UO_AddrOf);
+  return Object ? namedVariable(Object) : nullptr;
 }
 
 bool isGetlineCall(const Expr *E) {
@@ -353,9 +351,8 @@ AbstractValue IntervalTransfer::addressOf(const Expr *LValue,
   if (const auto *Element = dyn_cast<ArraySubscriptExpr>(LValue))
     return addOffset(valueOf(Element->getBase(), S),
                      valueOf(Element->getIdx(), S), Element->getType());
-  if (const auto *U = dyn_cast<UnaryOperator>(LValue);
-      U && U->getOpcode() == UO_Deref)
-    return valueOf(U->getSubExpr(), S);
+  if (const Expr *Pointer = operandOf(LValue, UO_Deref))
+    return valueOf(Pointer, S);
   return Unknown;
 }
 

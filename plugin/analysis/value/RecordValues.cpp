@@ -82,10 +82,9 @@ void recordOperands(const Edge &E, const IntervalTransfer &Values,
     return;
   const auto *Operation = dyn_cast<Expr>(E.Op.Node);
   // `&a[i]` is one operation.
-  if (const auto *U = dyn_cast<UnaryOperator>(E.Op.Node);
-      U && U->getOpcode() == UO_AddrOf &&
-      isa<ArraySubscriptExpr>(U->getSubExpr()->IgnoreParens()))
-    Operation = U->getSubExpr()->IgnoreParens();
+  if (const Expr *Object = operandOf(E.Op.Node, UO_AddrOf);
+      Object && isa<ArraySubscriptExpr>(Object->IgnoreParens()))
+    Operation = Object->IgnoreParens();
   if (Operation)
     for (const Stmt *Child : Operation->children())
       if (const auto *Operand = dyn_cast_or_null<Expr>(Child))

@@ -113,13 +113,11 @@ struct LoopParts {
 
 /// Returns the parts of \p S, or nothing if it is not a loop.
 std::optional<LoopParts> partsOf(const Stmt &S) {
-  if (const auto *For = dyn_cast<ForStmt>(&S))
-    return LoopParts{For->getCond(), For->getInc(), For->getBody()};
-  if (const auto *While = dyn_cast<WhileStmt>(&S))
-    return LoopParts{While->getCond(), nullptr, While->getBody()};
-  if (const auto *Do = dyn_cast<DoStmt>(&S))
-    return LoopParts{Do->getCond(), nullptr, Do->getBody()};
-  return {};
+  if (!isa<ForStmt, WhileStmt, DoStmt>(S))
+    return {};
+  const auto *For = dyn_cast<ForStmt>(&S);
+  return LoopParts{controllingExpression(&S), For ? For->getInc() : nullptr,
+                   loopBody(&S)};
 }
 
 class TerminationChecker {

@@ -90,10 +90,9 @@ private:
   }
 
   void visit(const Stmt &S) {
-    if (const auto *Declaration = dyn_cast<DeclStmt>(&S))
-      for (const Decl *D : Declaration->decls())
-        if (const auto *V = dyn_cast<VarDecl>(D); V && V->hasLocalStorage())
-          declare(*V);
+    for (const VarDecl *V : variablesDeclaredBy(&S))
+      if (V->hasLocalStorage())
+        declare(*V);
     if (const auto *Call = dyn_cast<CallExpr>(&S))
       call(*Call);
     const auto *E = dyn_cast<Expr>(&S);

@@ -38,10 +38,9 @@ struct Test {
 };
 
 Test negationOf(const Expr *E) {
-  const auto *Not = dyn_cast<UnaryOperator>(E->IgnoreParens());
-  return Not && Not->getOpcode() == UO_LNot
-             ? Test{Not->getSubExpr()->IgnoreParens()}
-             : Test{E->IgnoreParens(), /*IsNegated=*/true};
+  const Expr *Negated = operandOf(E->IgnoreParens(), UO_LNot);
+  return Negated ? Test{Negated->IgnoreParens()}
+                 : Test{E->IgnoreParens(), /*IsNegated=*/true};
 }
 
 /// Returns true for a step such as `n /= 10`, of which any value needs few to reach 0.
@@ -70,13 +69,6 @@ bool failsAtZero(const Test &Holds, const ASTContext &Context) {
              : Bound.Val.getInt() > 0 && B->isRelationalOp();
 }
 
-const Stmt *bodyOf(const Stmt &Loop) {
-  if (const auto *For = dyn_cast<ForStmt>(&Loop))
-    return For->getBody();
-  const auto *While = dyn_cast<WhileStmt>(&Loop);
-  return While ? While->getBody() : cast<DoStmt>(Loop).getBody();
-}
-
 /// Returns the statements of \p S if it is a block, and otherwise \p S.
 SmallVector<const Stmt *, 8> statementsOf(const Stmt *S) {
   if (const auto *Block = dyn_cast<CompoundStmt>(S))
@@ -97,7 +89,7 @@ SmallVector<Test, 4> testsOf(const Stmt &Loop) {
     if (!isa<IntegerLiteral>(Each))
       Tests.push_back({Each});
   if (Tests.empty())
-    for (const Stmt *S : statementsOf(bodyOf(Loop)))
+    for (const Stmt *S : statementsOf(loopBody(&Loop)))
       if (const auto *If = dyn_cast<IfStmt>(S); If && leaves(*If))
         Tests.push_back(negationOf(If->getCond()));
   return Tests;
@@ -109,7 +101,7 @@ const Expr *stepOf(const Expr *Counter, const Stmt &Loop) {
   if (targetOf(Counter))
     return Counter;
   const VarDecl *V = namedVariable(Counter);
-  SmallVector<const Stmt *, 8> Parts = statementsOf(bodyOf(Loop));
+  SmallVector<const Stmt *, 8> Parts = statementsOf(loopBody(&Loop));
   if (const auto *For = dyn_cast<ForStmt>(&Loop))
     Parts.push_back(For->getInc());
   const Expr *Step = nullptr;
@@ -199,10 +191,9 @@ private:
       else if (namedVariable(Target) && !InLoop.count(&S))
         Definitions[sourceOf(Target, Context)].push_back(cast<Expr>(&S));
     }
-    if (const auto *Decls = dyn_cast<DeclStmt>(&S))
-      for (const Decl *D : Decls->decls())
-        if (const auto *V = dyn_cast<VarDecl>(D); V && V->hasInit())
-          Definitions[V].push_back(V->getInit());
+    for (const VarDecl *V : variablesDeclaredBy(&S))
+      if (V->hasInit())
+        Definitions[V].push_back(V->getInit());
     if (const auto *List = dyn_cast<InitListExpr>(&S);
         List && List->getType()->isStructureType())
       for (const auto [Member, Value] : llvm::zip(

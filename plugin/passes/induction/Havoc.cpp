@@ -396,9 +396,8 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
 /// library model to call it.
 static bool castsFunction(const UnitCFAs &Unit) {
   const auto Casts = [](const Stmt *S) {
-    const auto *Cast = dyn_cast<CastExpr>(S);
-    return Cast && Cast->getCastKind() == CK_BitCast &&
-           Cast->getSubExpr()->getType()->isFunctionPointerType();
+    const Expr *Operand = operandOf(S, CK_BitCast);
+    return Operand && Operand->getType()->isFunctionPointerType();
   };
   return llvm::any_of(Unit.Functions, [&](const UnitCFAs::Function &F) {
     return !isModelCode(*F.Decl) && anyIn(F.Decl->getBody(), Casts);

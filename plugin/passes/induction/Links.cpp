@@ -24,8 +24,7 @@ const FieldDecl *fieldOf(const Expr *E) {
 }
 
 bool calls(const Expr *E, External Effect) {
-  const auto *Call = dyn_cast<CallExpr>(E->IgnoreParens());
-  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+  const FunctionDecl *F = directCalleeOf(E->IgnoreParens());
   return F && !F->hasBody() && externalEffectOf(*F) == Effect;
 }
 
@@ -100,13 +99,11 @@ void Finder::walk(const Stmt *S) {
     Excluded.insert(fieldOf(targetOf(S)));
   if (const auto *L = dyn_cast<InitListExpr>(S))
     exclude(L->getType());
-  if (const auto *U = dyn_cast<UnaryOperator>(S);
-      U && U->getOpcode() == UO_AddrOf)
-    Excluded.insert(fieldOf(U->getSubExpr()));
-  if (const auto *D = dyn_cast<DeclStmt>(S))
-    for (const Decl *Each : D->decls())
-      if (const auto *V = dyn_cast<VarDecl>(Each); V && V->getInit())
-        exclude(V->getType());
+  if (const Expr *Object = operandOf(S, UO_AddrOf))
+    Excluded.insert(fieldOf(Object));
+  for (const VarDecl *V : variablesDeclaredBy(S))
+    if (V->getInit())
+      exclude(V->getType());
   if (const auto *Cast = dyn_cast<CastExpr>(S)) {
     // A pointer cast may reinterpret a struct as another type.
     QualType From = Cast->getSubExpr()->getType(), To = Cast->getType();
@@ -165,8 +162,8 @@ Links::Links(UnitCFAs &Unit, const LoopModSet &Known) {
       Found.IsInModel = isModelCode(*Unit.Functions[I].Decl);
       Found.walk(Unit.Functions[I].Decl->getBody());
     }
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
-    if (const auto *V = dyn_cast<VarDecl>(D); V && V->getInit())
+  for (const VarDecl *V : fileScopeDecls<VarDecl>(Unit.Context))
+    if (V->getInit())
       Found.walk(V->getInit());
   if (Found.CastsFromVoid && Found.VoidPointees.size() > 1)
     for (const Type *T : Found.VoidPointees)

@@ -8,7 +8,6 @@
 #include "passes/induction/LoopAnnotations.h"
 #include "passes/induction/PointerBounds.h"
 #include "passes/induction/Terms.h"
-#include "product/LoopOutcome.h"
 #include "shared/Profile.h"
 #include "shared/Reported.h"
 #include "support/ModelCode.h"

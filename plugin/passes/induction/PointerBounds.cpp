@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/induction/PointerBounds.h"
-#include "product/LoopOutcome.h"
 #include "support/ModelCode.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
@@ -22,9 +21,8 @@ std::string pointerName(const Expr *E) {
            M->getMemberDecl()->getNameAsString();
   if (const Expr *Target = targetOf(E))
     return pointerName(Target);
-  if (const auto *U = dyn_cast<UnaryOperator>(E);
-      U && U->getOpcode() == UO_Deref)
-    return "*" + pointerName(U->getSubExpr());
+  if (const Expr *Pointer = operandOf(E, UO_Deref))
+    return "*" + pointerName(Pointer);
   const auto *B = dyn_cast<BinaryOperator>(E);
   return B && B->isAdditiveOp() ? pointerName(B->getLHS()) : "?";
 }
@@ -80,9 +78,8 @@ void CertainAccesses::visitCall(const CallExpr &Call) {
 void CertainAccesses::visit(const Stmt *S) {
   if (!S || MayHaveSkipped || isa<UnaryExprOrTypeTraitExpr>(S))
     return;
-  if (const auto *Load = dyn_cast<CastExpr>(S);
-      Load && Load->getCastKind() == CK_LValueToRValue)
-    visitAccess(Load->getSubExpr());
+  if (const Expr *Operand = operandOf(S, CK_LValueToRValue))
+    visitAccess(Operand);
   else if (const Expr *Target = targetOf(S))
     visitAccess(Target);
   else if (const auto *Call = dyn_cast<CallExpr>(S))

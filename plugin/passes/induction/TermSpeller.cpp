@@ -3,6 +3,7 @@
 
 #include "passes/induction/TermSpeller.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
@@ -10,8 +11,7 @@ using namespace clang;
 namespace transver {
 
 const VarDecl *variableIn(const Stmt *S) {
-  const auto *Ref = dyn_cast<DeclRefExpr>(S);
-  const auto *V = Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
+  const auto *V = declOf<VarDecl>(S);
   return V ? V->getCanonicalDecl() : nullptr;
 }
 
@@ -74,9 +74,8 @@ Code TermSpeller::spellPlace(const Expr *E) {
                  {Value(M->getBase()), M->getMemberDecl()->getName()});
   if (const auto *S = dyn_cast<ArraySubscriptExpr>(E))
     return whole("$0[$1]", {Value(S->getLHS()), Value(S->getRHS())});
-  const auto *U = dyn_cast<UnaryOperator>(E);
-  return U && U->getOpcode() == UO_Deref ? whole("*$0", Value(U->getSubExpr()))
-                                         : Code();
+  const Expr *Pointer = operandOf(E, UO_Deref);
+  return Pointer ? whole("*$0", Value(Pointer)) : Code();
 }
 
 Code TermSpeller::spell(const Expr *E, bool Marks) {

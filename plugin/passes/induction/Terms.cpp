@@ -346,9 +346,8 @@ void Terms::Finder::addAtom(const Expr *E, bool IsOwn) {
 
 void Terms::Finder::addCondition(const Expr *E, bool IsOwn) {
   E = E->IgnoreParenImpCasts();
-  if (const auto *U = dyn_cast<UnaryOperator>(E);
-      U && U->getOpcode() == UO_LNot)
-    return addCondition(U->getSubExpr(), IsOwn);
+  if (const Expr *Negated = operandOf(E, UO_LNot))
+    return addCondition(Negated, IsOwn);
   const auto *B = dyn_cast<BinaryOperator>(E);
   if (B && B->isCommaOp())
     return addCondition(B->getRHS(), IsOwn);

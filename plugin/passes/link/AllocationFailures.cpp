@@ -312,23 +312,20 @@ bool hasCleanups(const FunctionDecl &F) {
 void injectReallocFailures(RewrittenUnit &Unit) {
   ASTContext &Context = Unit.Context;
   std::vector<AllocatorUse> Calls;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D)) {
-      if (isVerifierIntrinsic(*F) ||
-          (F->getIdentifier() &&
-           compat::startsWith(F->getName(), "__VERIFIER_")))
-        return; // Verification tasks assume that allocations succeed.
-      if (F->doesThisDeclarationHaveABody())
-        find(*F, Context, Calls);
-    }
+  for (const FunctionDecl *F : fileScopeDecls<FunctionDecl>(Context)) {
+    if (isVerifierIntrinsic(*F) ||
+        (F->getIdentifier() && compat::startsWith(F->getName(), "__VERIFIER_")))
+      return; // Verification tasks assume that allocations succeed.
+    if (F->doesThisDeclarationHaveABody())
+      find(*F, Context, Calls);
+  }
   emitFailingWrappers(Unit, Calls, /*OnFailure=*/"");
 }
 
 void injectAllocationFailures(RewrittenUnit &Unit,
                               llvm::function_ref<bool(StringRef)> GetsBody) {
   const auto AllocatorNamedBy = [&](const Stmt *S) {
-    const auto *Name = dyn_cast<DeclRefExpr>(S);
-    const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+    const auto *F = declOf<FunctionDecl>(S);
     return F && F->getIdentifier() && !F->hasBody() &&
                    F->getReturnType()->isPointerType() &&
                    (externalOf(*F) == External::Allocates ||
@@ -394,13 +391,11 @@ void excuseGivingUp(RewrittenUnit &Unit) {
   PassedValues &Passed = Unit.Program.Passed;
   const bool ExcusesExit = !hasExitHandlers(Context);
   const size_t Before = Passed.size();
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody())
-      WayOutFinder{Context, Passed, ExcusesExit,
-                   ExcusesExit && F->isMain() && !F->isReferenced() &&
-                       !hasCleanups(*F)}
-          .visit(F->getBody(), /*IsAfterNullTest=*/false);
+  for (const FunctionDecl *F : definedFunctions(Context))
+    WayOutFinder{Context, Passed, ExcusesExit,
+                 ExcusesExit && F->isMain() && !F->isReferenced() &&
+                     !hasCleanups(*F)}
+        .visit(F->getBody(), /*IsAfterNullTest=*/false);
   if (Passed.size() != Before)
     Unit.addHelper("exit", "ends");
 }

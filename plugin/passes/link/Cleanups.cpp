@@ -11,6 +11,7 @@
 
 #include "passes/link/Rewrites.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "support/source/Ranges.h"
 #include "clang/AST/Attr.h"
 
@@ -186,10 +187,8 @@ void lowerCleanups(RewrittenUnit &Unit) {
   // With -fexceptions, cleanups also run when a thread exits or is canceled.
   if (Unit.Context.getLangOpts().Exceptions)
     return;
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody() ||
-        llvm::none_of(F->decls(), [](const Decl *Local) {
+  for (const FunctionDecl *F : definedFunctions(Unit.Context)) {
+    if (llvm::none_of(F->decls(), [](const Decl *Local) {
           return Local->hasAttr<CleanupAttr>();
         }))
       continue;

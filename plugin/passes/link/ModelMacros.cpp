@@ -87,9 +87,9 @@ bool readsOnlyFirstElements(ASTContext &Context, int64_t Count,
         Element && compat::evaluateInt(*Element->getIdx(), Context, Index) &&
         Index < Count)
       Allowed.insert(Element->getBase()->IgnoreParenImpCasts());
-    else if (const auto *First = dyn_cast<UnaryOperator>(Sub);
-             First && First->getOpcode() == UO_Deref && Count > 0)
-      Allowed.insert(First->getSubExpr()->IgnoreParenImpCasts());
+    else if (const Expr *Pointer = operandOf(Sub, UO_Deref);
+             Pointer && Count > 0)
+      Allowed.insert(Pointer->IgnoreParenImpCasts());
   });
   return Holds;
 }
@@ -98,8 +98,7 @@ bool readsOnlyFirstElements(ASTContext &Context, int64_t Count,
 /// utils/models/main.c has separate strings.
 bool readsOnlyFirstArguments(ASTContext &Context) {
   const auto IsArgv = [](const Expr &E) {
-    const auto *Name = dyn_cast<DeclRefExpr>(&E);
-    const auto *P = Name ? dyn_cast<ParmVarDecl>(Name->getDecl()) : nullptr;
+    const auto *P = declOf<ParmVarDecl>(&E);
     const auto *Of = P ? dyn_cast<FunctionDecl>(P->getDeclContext()) : nullptr;
     return Of && Of->isMain() && P->getFunctionScopeIndex() == 1;
   };
@@ -196,9 +195,8 @@ void describeSystemCalls(const ASTContext &Context,
                          std::vector<std::string> &Macros) {
   // Through its address, a flag could be read as an ordinary variable.
   const auto IsAddressOfFlag = [](const Stmt *S) {
-    const auto *U = dyn_cast<UnaryOperator>(S);
-    return U && U->getOpcode() == UO_AddrOf &&
-           U->getSubExpr()->getType().isVolatileQualified();
+    const Expr *Object = operandOf(S, UO_AddrOf);
+    return Object && Object->getType().isVolatileQualified();
   };
   if (isOnlyCalledWith(Context, "signal", onlySetsFlags) &&
       !countIn(Context, IsAddressOfFlag))
@@ -253,9 +251,8 @@ bool usesWholeEntry(const Stmt *S) {
   QualType T;
   if (const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(S))
     T = Size->getTypeOfArgument();
-  else if (const auto *Load = dyn_cast<CastExpr>(S);
-           Load && Load->getCastKind() == CK_LValueToRValue)
-    T = Load->getType();
+  else if (operandOf(S, CK_LValueToRValue))
+    T = cast<Expr>(S)->getType();
   const RecordDecl *Record = T.isNull() ? nullptr : T->getAsRecordDecl();
   return Record && compat::startsWith(Record->getName(), "dirent");
 }

@@ -21,11 +21,9 @@ namespace {
 
 const FunctionDecl *functionIn(const Expr *E) {
   E = E->IgnoreParenCasts();
-  if (const auto *Address = dyn_cast<UnaryOperator>(E);
-      Address && Address->getOpcode() == UO_AddrOf)
-    E = Address->getSubExpr()->IgnoreParenCasts();
-  const auto *Ref = dyn_cast<DeclRefExpr>(E);
-  return Ref ? dyn_cast<FunctionDecl>(Ref->getDecl()) : nullptr;
+  if (const Expr *Object = operandOf(E, UO_AddrOf))
+    E = Object->IgnoreParenCasts();
+  return declOf<FunctionDecl>(E);
 }
 
 /// Collects the address-taken functions of the program, its direct calls, and
@@ -218,9 +216,7 @@ public:
     if (!E->isArrow())
       return true;
     // Accesses to the siginfo_t argument are harmless.
-    const auto *Ref =
-        dyn_cast<DeclRefExpr>(E->getBase()->IgnoreParenImpCasts());
-    const auto *P = Ref ? dyn_cast<ParmVarDecl>(Ref->getDecl()) : nullptr;
+    const auto *P = declOf<ParmVarDecl>(E->getBase()->IgnoreParenImpCasts());
     return (P && Entry.getNumParams() == 3 && P == Entry.getParamDecl(1)) ||
            fail();
   }

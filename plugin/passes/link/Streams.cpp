@@ -11,6 +11,7 @@
 #include "cfa/CFA.h"
 #include "passes/link/ModelMacros.h"
 #include "support/Library.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SetVector.h"
@@ -143,8 +144,7 @@ private:
   }
 
   static const VarDecl *variable(const Expr *E) {
-    const auto *Name = dyn_cast<DeclRefExpr>(E->IgnoreParenImpCasts());
-    return Name ? dyn_cast<VarDecl>(Name->getDecl()) : nullptr;
+    return declOf<VarDecl>(E->IgnoreParenImpCasts());
   }
   static bool mentions(const Stmt *S, const VarDecl *V, const Stmt *Without) {
     if (!S || S == Without)
@@ -250,8 +250,7 @@ bool provesNoUseAfterClose(ASTContext &Context) {
   QualType Stream;
   bool IsOne = true;
   forEachVisited(Context.getTranslationUnitDecl(), [&](const Stmt *S) {
-    const auto *Name = dyn_cast<DeclRefExpr>(S);
-    const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+    const auto *F = declOf<FunctionDecl>(S);
     if (!F || !has(*F, Trait::ClosesStream))
       return;
     const QualType T =

@@ -25,9 +25,8 @@ public:
 
   void run(const Stmt &Body) {
     forEachIn(&Body, [&](const Stmt *S) {
-      if (const auto *U = dyn_cast<UnaryOperator>(S);
-          U && U->getOpcode() == UO_AddrOf)
-        forEachIn(U, [&](const Stmt *Part) {
+      if (operandOf(S, UO_AddrOf))
+        forEachIn(S, [&](const Stmt *Part) {
           if (const auto *Name = dyn_cast<DeclRefExpr>(Part))
             Excluded.insert(namedVariable(Name));
         });
@@ -128,10 +127,8 @@ private:
 } // namespace
 
 void reduceStrength(RewrittenUnit &Unit) {
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody())
-      StrengthReducer(Unit).run(*F->getBody());
+  for (const FunctionDecl *F : definedFunctions(Unit.Context))
+    StrengthReducer(Unit).run(*F->getBody());
 }
 
 } // namespace transver

@@ -103,8 +103,7 @@ public:
 
   /// Adds the parameter that a callback such as `void *run() {}` is called with.
   bool VisitImplicitCastExpr(ImplicitCastExpr *E) override {
-    const auto *Name = dyn_cast<DeclRefExpr>(E->IgnoreParenImpCasts());
-    const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+    const auto *F = declOf<FunctionDecl>(E->IgnoreParenImpCasts());
     if (!F || !E->getType()->isFunctionPointerType() || F->hasPrototype() ||
         !F->doesThisDeclarationHaveABody() || !F->param_empty() ||
         !F->getFunctionTypeLoc())

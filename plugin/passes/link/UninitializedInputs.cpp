@@ -10,6 +10,7 @@
 #include "passes/link/Rewrites.h"
 #include "support/Inputs.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "clang/AST/Attr.h"
 #include "clang/Analysis/Analyses/UninitializedValues.h"
 #include "clang/Analysis/AnalysisDeclContext.h"
@@ -72,10 +73,8 @@ QualType getInputType(const VarDecl &V) {
 void initializeWithInputs(RewrittenUnit &Unit) {
   const ASTContext &Context = Unit.Context;
   Collector Uninitialized;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody())
-      collect(*F, Uninitialized);
+  for (const FunctionDecl *F : definedFunctions(Context))
+    collect(*F, Uninitialized);
   Initializers &All = Unit.Program.AddedInitializers;
   for (const VarDecl *V : Uninitialized.Found) {
     const QualType T = getInputType(*V);

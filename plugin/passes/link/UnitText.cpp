@@ -7,6 +7,7 @@
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "support/options/Options.h"
 #include "support/source/Edits.h"
@@ -360,11 +361,9 @@ std::vector<TokenRange> externalDeclarations(const ASTContext &Context,
   // Maps a function's name to the end of its body. A semicolon in between does
   // not end the declaration, since K&R parameter declarations contain them.
   llvm::DenseMap<TokenIndex, TokenIndex> BodyEnds;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D))
-      if (F->doesThisDeclarationHaveABody())
-        BodyEnds[Tokens.indexOf(F->getLocation())] =
-            Tokens.indexOf(F->getBody()->getEndLoc());
+  for (const FunctionDecl *F : definedFunctions(Context))
+    BodyEnds[Tokens.indexOf(F->getLocation())] =
+        Tokens.indexOf(F->getBody()->getEndLoc());
   std::vector<TokenRange> Ranges;
   TokenIndex BodyEnd = 0;
   TokenIndex Begin = 0;

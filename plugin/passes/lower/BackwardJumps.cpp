@@ -376,11 +376,9 @@ void Writer::run() {
 
 void forEachUnsorted(ASTContext &Context,
                      llvm::function_ref<void(const Graph &)> Do) {
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody())
-      if (const Graph G(*F); G.isWorthSorting())
-        Do(G);
+  for (const FunctionDecl *F : definedFunctions(Context))
+    if (const Graph G(*F); G.isWorthSorting())
+      Do(G);
 }
 
 } // namespace

@@ -8,6 +8,7 @@
 
 #include "passes/lower/Pass.h"
 #include "support/Compat.h"
+#include "support/ast/Children.h"
 #include "clang/AST/Decl.h"
 
 using namespace clang;
@@ -23,9 +24,8 @@ bool isGeneratedHelper(const FunctionDecl &F) {
 }
 
 void dropHelpers(LoweredUnit &Unit) {
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !isGeneratedHelper(*F))
+  for (const FunctionDecl *F : fileScopeDecls<FunctionDecl>(Unit.Context)) {
+    if (!isGeneratedHelper(*F))
       continue;
     if (F->hasAttrs() || F->isReferenced()) {
       if (F->doesThisDeclarationHaveABody())

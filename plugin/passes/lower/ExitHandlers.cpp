@@ -17,6 +17,7 @@
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/StringSwitch.h"
 
@@ -226,9 +227,8 @@ private:
 
 bool hasConstructors(ASTContext &Context) {
   bool Has = false;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && (F->hasAttr<ConstructorAttr>() || F->hasAttr<DestructorAttr>())) {
+  for (const FunctionDecl *F : fileScopeDecls<FunctionDecl>(Context))
+    if (F->hasAttr<ConstructorAttr>() || F->hasAttr<DestructorAttr>()) {
       if (F->getNumParams() || !F->getReturnType()->isVoidType())
         return false;
       Has |= F->hasAttr<ConstructorAttr>();

@@ -198,9 +198,8 @@ bool InputPartitioner::VisitStmt(Stmt *S) {
   } else if (const Expr *Target = targetOf(S)) {
     (B && B->getOpcode() == BO_Assign ? Overwritten : Read)
         .insert(Target->IgnoreParens());
-  } else if (const auto *Cast = dyn_cast<CastExpr>(S);
-             Cast && Cast->getCastKind() == CK_LValueToRValue) {
-    Read.insert(Cast->getSubExpr()->IgnoreParens());
+  } else if (const Expr *Operand = operandOf(S, CK_LValueToRValue)) {
+    Read.insert(Operand->IgnoreParens());
   } else if (const auto *E = dyn_cast<StmtExpr>(S)) {
     BlocksWithValue.insert(E->getSubStmt());
   }
@@ -219,10 +218,9 @@ bool InputPartitioner::VisitCompoundStmt(CompoundStmt *Block) {
     if (const auto *B = dyn_cast<BinaryOperator>(S);
         B && B->getOpcode() == BO_Assign)
       AddStore(namedVariable(B->getLHS()), B->getRHS());
-    else if (const auto *Group = dyn_cast<DeclStmt>(S))
-      for (const Decl *D : Group->decls())
-        if (const auto *V = dyn_cast<VarDecl>(D);
-            V && GuardEvaluator{Unit.Context, V, 0}.supports(S))
+    else
+      for (const VarDecl *V : variablesDeclaredBy(S))
+        if (GuardEvaluator{Unit.Context, V, 0}.supports(S))
           AddStore(V, V->getInit());
   }
   return true;
@@ -303,10 +301,7 @@ bool isPartitionable(const CallExpr &Call, const ASTContext &Context) {
 } // namespace
 
 void annotateInputDomains(LoweredUnit &Unit) {
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody())
-      continue;
+  for (const FunctionDecl *F : definedFunctions(Unit.Context)) {
     std::optional<InputPartitioner> Inputs;
     forEachIn(F->getBody(), [&](const Stmt *S) {
       const auto *Call = dyn_cast<CallExpr>(S);

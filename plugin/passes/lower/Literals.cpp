@@ -84,10 +84,8 @@ void findLiterals(const Stmt *S, InnerLiteral Here, const Stmt *Outermost,
 /// returns.
 std::vector<InnerLiteral> innerLiterals(ASTContext &Context) {
   std::vector<InnerLiteral> All;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody())
-      findLiterals(F->getBody(), {}, F->getBody(), All);
+  for (const FunctionDecl *F : definedFunctions(Context))
+    findLiterals(F->getBody(), {}, F->getBody(), All);
   return All;
 }
 
@@ -149,17 +147,15 @@ bool isOffset(const Stmt &S, const ASTContext &Context, int64_t &Offset) {
 void forEachOffset(ASTContext &Context,
                    llvm::function_ref<void(const Expr &, int64_t)> Do) {
   llvm::DenseSet<const Stmt *> Seen;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody())
-      forEachIn(F->getBody(), [&](const Stmt *S) {
-        int64_t Offset = 0;
-        if (!isa<UnaryOperator>(S) || Seen.count(S) ||
-            !isOffset(*S, Context, Offset))
-          return;
-        forEachIn(S, [&](const Stmt *Part) { Seen.insert(Part); });
-        Do(*cast<Expr>(S), Offset);
-      });
+  for (const FunctionDecl *F : definedFunctions(Context))
+    forEachIn(F->getBody(), [&](const Stmt *S) {
+      int64_t Offset = 0;
+      if (!isa<UnaryOperator>(S) || Seen.count(S) ||
+          !isOffset(*S, Context, Offset))
+        return;
+      forEachIn(S, [&](const Stmt *Part) { Seen.insert(Part); });
+      Do(*cast<Expr>(S), Offset);
+    });
 }
 
 } // namespace

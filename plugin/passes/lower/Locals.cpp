@@ -101,12 +101,10 @@ bool jumpsBackOverObject(const Stmt &Body) {
               Object && isa<CompoundLiteralExpr>(rootOf(Object).Object))
             Before.emplace_back(First, Labels.size());
         });
-      if (const auto *Declaration = dyn_cast<DeclStmt>(Bare))
-        for (const Decl *D : Declaration->decls())
-          if (const auto *V = dyn_cast<VarDecl>(D);
-              V && V->hasLocalStorage() && Addressed.count(V) &&
-              !V->getType()->isVariableArrayType() && First < Labels.size())
-            Before.emplace_back(First, Labels.size());
+      for (const VarDecl *V : variablesDeclaredBy(Bare))
+        if (V->hasLocalStorage() && Addressed.count(V) &&
+            !V->getType()->isVariableArrayType() && First < Labels.size())
+          Before.emplace_back(First, Labels.size());
     }
     Before.resize(Outer);
   };

@@ -21,9 +21,8 @@ namespace transver {
 static void forEachAddressTakenParameter(
     ASTContext &Context,
     llvm::function_ref<void(const FunctionDecl &, const ParmVarDecl &)> Do) {
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody() || F->param_empty())
+  for (const FunctionDecl *F : definedFunctions(Context)) {
+    if (F->param_empty())
       continue;
     llvm::SetVector<const VarDecl *> Taken;
     addressesTakenIn(F->getBody(), Taken);

@@ -478,10 +478,8 @@ void Splitter::visitFor(const ForStmt *S) {
 } // namespace
 
 void splitSequences(LoweredUnit &Unit) {
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody() ||
-        Unit.Context.getSourceManager().isInSystemHeader(F->getLocation()))
+  for (const FunctionDecl *F : definedFunctions(Unit.Context)) {
+    if (Unit.Context.getSourceManager().isInSystemHeader(F->getLocation()))
       continue;
     Splitter(Unit, *F).visit(F->getBody());
   }

@@ -410,10 +410,9 @@ void RuleBuilder::addStep(const Stmt *S, Fact Reached) {
     addUnknownEffect(Kept);
     for (const Stmt *Operand : S->children())
       addExpr(cast<Expr>(Operand), Kept, Reached);
-  } else if (const auto *Declaration = dyn_cast<DeclStmt>(S)) {
-    for (const Decl *D : Declaration->decls()) {
-      const auto *V = dyn_cast<VarDecl>(D);
-      if (!V || !V->hasLocalStorage())
+  } else if (isa<DeclStmt>(S)) {
+    for (const VarDecl *V : variablesDeclaredBy(S)) {
+      if (!V->hasLocalStorage())
         continue;
       for (const Expr *Size : arraySizesOf(*V)) {
         Rules.add(fact(V, R::Used), Reached);

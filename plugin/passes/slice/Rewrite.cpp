@@ -391,10 +391,9 @@ bool SliceWriter::rewrite(const Stmt *S) {
       Remains |= rewriteChild(Child, "");
   } else if (isa<LabelStmt, SwitchCase>(S)) {
     Remains = rewriteChild(labeledStmt(S), ";") || JumpTargets.count(S);
-  } else if (const auto *Declaration = dyn_cast<DeclStmt>(S)) {
-    for (const Decl *D : Declaration->decls())
-      if (const auto *V = dyn_cast<VarDecl>(D))
-        rewriteVariable(*V);
+  } else if (isa<DeclStmt>(S)) {
+    for (const VarDecl *V : variablesDeclaredBy(S))
+      rewriteVariable(*V);
     Remains = containsKept(S);
   } else if (const auto *Return = dyn_cast<ReturnStmt>(S)) {
     const Expr *Value = Return->getRetValue();

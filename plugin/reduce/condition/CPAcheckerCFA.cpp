@@ -110,10 +110,8 @@ void CPAcheckerCFA::visitCondition(const Expr *E, const Root *R,
                                    const EnclosingText *In, bool IsNegated,
                                    bool TrueEnds, bool FalseEnds) {
   E = E->IgnoreParenImpCasts();
-  if (const auto *U = dyn_cast<UnaryOperator>(E);
-      U && U->getOpcode() == UO_LNot)
-    return visitCondition(U->getSubExpr(), R, In, !IsNegated, FalseEnds,
-                          TrueEnds);
+  if (const Expr *Negated = operandOf(E, UO_LNot))
+    return visitCondition(Negated, R, In, !IsNegated, FalseEnds, TrueEnds);
   if (const auto *B = dyn_cast<BinaryOperator>(E); B && B->isLogicalOp()) {
     bool And = B->getOpcode() == BO_LAnd;
     visitCondition(B->getLHS(), R, In, IsNegated, !And && TrueEnds,
@@ -142,9 +140,8 @@ void CPAcheckerCFA::visitCommon(const Expr *E, Next IfTrue,
 void CPAcheckerCFA::visitTested(const Expr *E, Next IfTrue, Next IfFalse,
                                 const EnclosingText *In) {
   E = stripConditionCasts(E);
-  if (const auto *U = dyn_cast<UnaryOperator>(E);
-      U && U->getOpcode() == UO_LNot)
-    return visitTested(U->getSubExpr(), IfFalse, IfTrue, In);
+  if (const Expr *Negated = operandOf(E, UO_LNot))
+    return visitTested(Negated, IfFalse, IfTrue, In);
   if (const auto *B = dyn_cast<BinaryOperator>(E)) {
     if (B->getOpcode() == BO_Comma) {
       visitValue(B->getLHS(), enclosingText(B->getLHS(), In));

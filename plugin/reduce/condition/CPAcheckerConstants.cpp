@@ -10,6 +10,7 @@
 
 #include "reduce/condition/CPAcheckerCFA.h"
 #include "support/Compat.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 using llvm::APSInt;
@@ -80,8 +81,7 @@ Value computed(const BinaryOperator *E, APSInt L, APSInt R,
 }
 
 const VarDecl *integerVariable(const Expr *E) {
-  const auto *Ref = dyn_cast<DeclRefExpr>(E->IgnoreParenImpCasts());
-  const auto *V = Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
+  const auto *V = declOf<VarDecl>(E->IgnoreParenImpCasts());
   return V && V->getType()->isIntegerType() ? V : nullptr;
 }
 

@@ -3,6 +3,7 @@
 
 #include "product/CallTargets.h"
 #include "reduce/condition/Steps.h"
+#include "support/ast/Children.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace clang;
@@ -69,14 +70,12 @@ llvm::StringSet<> staticDeclarations(ASTContext &Context,
       Result.insert(Text);
   };
   llvm::DenseSet<TokenIndex> Bodies;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody()) {
-      Bodies.insert(Tokens.indexOf(F->getBody()->getBeginLoc()));
-      forEachStaticDeclaration(F->getBody(), [&](const DeclStmt *S) {
-        Add(Tokens.rangeOf(S->getSourceRange()));
-      });
-    }
+  for (const FunctionDecl *F : definedFunctions(Context)) {
+    Bodies.insert(Tokens.indexOf(F->getBody()->getBeginLoc()));
+    forEachStaticDeclaration(F->getBody(), [&](const DeclStmt *S) {
+      Add(Tokens.rangeOf(S->getSourceRange()));
+    });
+  }
   // A file-scope declaration ends at a `;` or at the start of a function body.
   TokenIndex Begin = 0;
   unsigned Depth = 0;

@@ -42,8 +42,7 @@ bool isTruthValue(const Expr *E) {
   E = E->IgnoreParenImpCasts();
   if (const auto *B = dyn_cast<BinaryOperator>(E))
     return B->isComparisonOp() || B->isLogicalOp();
-  const auto *U = dyn_cast<UnaryOperator>(E);
-  return U && U->getOpcode() == UO_LNot;
+  return operandOf(E, UO_LNot);
 }
 
 /// Adds \p Text to the spellings of \p S, unless it is empty or among them.

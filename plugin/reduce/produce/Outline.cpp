@@ -4,6 +4,7 @@
 #include "reduce/produce/Outline.h"
 #include "reduce/condition/Steps.h"
 #include "support/Library.h"
+#include "support/ast/Children.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/RecordLayout.h"
 #include "clang/AST/TypeOrdering.h"
@@ -331,8 +332,7 @@ private:
   /// arguments, such as the file and line of a failed assertion, change between
   /// versions and do not affect behavior.
   static const FunctionDecl *abortingCallee(const Stmt &S) {
-    const auto *Call = dyn_cast<CallExpr>(&S);
-    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    const FunctionDecl *F = directCalleeOf(&S);
     return F && !F->isDefined() && has(*F, Trait::Aborts) ? F : nullptr;
   }
   static bool isLiteralArgument(const Expr &Argument) {

@@ -37,8 +37,7 @@ struct NamedStep {
 };
 
 bool isCallOf(const Operation &Op, StringRef Name) {
-  const auto *Call = dyn_cast_or_null<CallExpr>(Op.Node);
-  const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
+  const FunctionDecl *Callee = directCalleeOf(Op.Node);
   return Callee && Callee->getIdentifier() && Callee->getName() == Name;
 }
 

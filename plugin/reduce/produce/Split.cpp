@@ -6,6 +6,7 @@
 #include "product/LoopOutcome.h"
 #include "reduce/condition/Steps.h"
 #include "reduce/produce/Reachability.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/options/Options.h"
 #include "llvm/ADT/SetVector.h"
@@ -59,9 +60,8 @@ private:
     F = F ? F->getDefinition() : nullptr;
     for (unsigned I = 0; I < Call.getNumArgs(); ++I) {
       const Expr *Given = Call.getArg(I)->IgnoreParenCasts();
-      const auto *Address = dyn_cast<UnaryOperator>(Given);
-      if (Address && Address->getOpcode() == UO_AddrOf)
-        Given = Address->getSubExpr();
+      if (const Expr *Object = operandOf(Given, UO_AddrOf))
+        Given = Object;
       if (F && I < F->getNumParams() && reaches(Given))
         Reached.insert(F->getParamDecl(I));
       if (!F && Call.getArg(I)->getType()->isPointerType() &&

@@ -133,10 +133,8 @@ private:
     if (F->hasAttr<WeakAttr>() || isAlias(*F) || F->hasAttr<NakedAttr>())
       return "a function with these attributes cannot be copied";
     const bool HasStatics = anyIn(F->getBody(), [](const Stmt *S) {
-      const auto *D = dyn_cast<DeclStmt>(S);
-      return D && llvm::any_of(D->decls(), [](const Decl *One) {
-               return isa<VarDecl>(One) && cast<VarDecl>(One)->isStaticLocal();
-             });
+      return llvm::any_of(variablesDeclaredBy(S),
+                          [](const VarDecl *V) { return V->isStaticLocal(); });
     });
     return HasStatics ? "unfolding would duplicate a static variable" : nullptr;
   }

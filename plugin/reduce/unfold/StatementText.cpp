@@ -74,9 +74,8 @@ bool StatementText::operandsOf(const Edge &E, Codes &Steps) {
     LValue = LValue->IgnoreParens();
     if (const auto *Element = dyn_cast<ArraySubscriptExpr>(LValue))
       return Add(Element->getLHS()) && Add(Element->getRHS());
-    if (const auto *U = dyn_cast<UnaryOperator>(LValue))
-      if (U->getOpcode() == UO_Deref)
-        return Add(U->getSubExpr());
+    if (const Expr *Pointer = operandOf(LValue, UO_Deref))
+      return Add(Pointer);
     return isPure(LValue);
   };
   if (const auto *Call = dyn_cast_or_null<CallExpr>(E.Op.Node)) {

@@ -10,7 +10,7 @@
 #ifndef TRANSVER_SUPPORT_AST_CHILDREN_H
 #define TRANSVER_SUPPORT_AST_CHILDREN_H
 
-#include "clang/AST/Decl.h"
+#include "clang/AST/ASTContext.h"
 #include "clang/AST/Expr.h"
 #include "clang/AST/Stmt.h"
 
@@ -103,11 +103,78 @@ template <typename T> bool containsNode(const clang::Stmt *S) {
   return anyIn(S, [](const clang::Stmt *Each) { return llvm::isa<T>(Each); });
 }
 
+/// Returns the declarations of class T at file scope, in source order.
+template <typename T>
+std::vector<const T *> fileScopeDecls(const clang::ASTContext &Context) {
+  std::vector<const T *> All;
+  for (const clang::Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *Each = llvm::dyn_cast<T>(D))
+      All.push_back(Each);
+  return All;
+}
+
+/// Returns the function definitions of the unit, in source order.
+inline std::vector<const clang::FunctionDecl *>
+definedFunctions(const clang::ASTContext &Context) {
+  auto All = fileScopeDecls<clang::FunctionDecl>(Context);
+  llvm::erase_if(All,
+                 [](auto *F) { return !F->doesThisDeclarationHaveABody(); });
+  return All;
+}
+
+/// Returns the variables that S itself declares. S may be null.
+inline llvm::SmallVector<const clang::VarDecl *, 2>
+variablesDeclaredBy(const clang::Stmt *S) {
+  llvm::SmallVector<const clang::VarDecl *, 2> All;
+  if (const auto *Group = llvm::dyn_cast_or_null<clang::DeclStmt>(S))
+    for (const clang::Decl *D : Group->decls())
+      if (const auto *V = llvm::dyn_cast<clang::VarDecl>(D))
+        All.push_back(V);
+  return All;
+}
+
+/// Returns the declaration of class T if S is a name for one, or null.
+template <typename T> const T *declOf(const clang::Stmt *S) {
+  const auto *Name = llvm::dyn_cast_or_null<clang::DeclRefExpr>(S);
+  return Name ? llvm::dyn_cast<T>(Name->getDecl()) : nullptr;
+}
+
+/// Returns the callee if S is a direct call, or null.
+inline const clang::FunctionDecl *directCalleeOf(const clang::Stmt *S) {
+  const auto *Call = llvm::dyn_cast_or_null<clang::CallExpr>(S);
+  return Call ? Call->getDirectCallee() : nullptr;
+}
+
+/// Returns the operand if S applies the operator Op, or null.
+inline const clang::Expr *operandOf(const clang::Stmt *S,
+                                    clang::UnaryOperatorKind Op) {
+  const auto *U = llvm::dyn_cast_or_null<clang::UnaryOperator>(S);
+  return U && U->getOpcode() == Op ? U->getSubExpr() : nullptr;
+}
+
+/// Returns the operand if S is a cast of that kind, or null.
+inline const clang::Expr *operandOf(const clang::Stmt *S,
+                                    clang::CastKind Kind) {
+  const auto *Cast = llvm::dyn_cast_or_null<clang::CastExpr>(S);
+  return Cast && Cast->getCastKind() == Kind ? Cast->getSubExpr() : nullptr;
+}
+
 /// Returns the substatement of the label or case S.
 inline const clang::Stmt *labeledStmt(const clang::Stmt *S) {
   const auto *Label = llvm::dyn_cast<clang::LabelStmt>(S);
   return Label ? Label->getSubStmt()
                : llvm::cast<clang::SwitchCase>(S)->getSubStmt();
+}
+
+/// Returns the body of S if it is a `while`, `for` or `do`, and null otherwise.
+/// S may be null.
+inline const clang::Stmt *loopBody(const clang::Stmt *S) {
+  if (const auto *While = llvm::dyn_cast_or_null<clang::WhileStmt>(S))
+    return While->getBody();
+  if (const auto *For = llvm::dyn_cast_or_null<clang::ForStmt>(S))
+    return For->getBody();
+  const auto *Do = llvm::dyn_cast_or_null<clang::DoStmt>(S);
+  return Do ? Do->getBody() : nullptr;
 }
 
 /// Returns the condition of an `if`, a loop or a `?:`, or null.
@@ -148,9 +215,7 @@ inline clang::BinaryOperatorKind plainOpcode(const clang::BinaryOperator &B) {
 
 /// Returns the canonical declaration of the variable that E names, or null.
 inline const clang::VarDecl *namedVariable(const clang::Expr *E) {
-  const auto *Name = llvm::dyn_cast<clang::DeclRefExpr>(E->IgnoreParens());
-  const auto *V =
-      Name ? llvm::dyn_cast<clang::VarDecl>(Name->getDecl()) : nullptr;
+  const auto *V = declOf<clang::VarDecl>(E->IgnoreParens());
   return V ? V->getCanonicalDecl() : nullptr;
 }
 

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "support/source/Prologue.h"
+#include "shared/code/Code.h"
 #include "support/Compat.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "clang/Basic/Builtins.h"
 #include "clang/Lex/MacroInfo.h"
 #include "llvm/ADT/DenseSet.h"
@@ -89,9 +91,8 @@ std::string declarationOf(const FunctionDecl &F, StringRef Name,
 
 std::vector<std::string> implicitDeclarations(ASTContext &Context) {
   std::vector<std::string> Lines;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->isImplicit() || !F->isThisDeclarationReferenced() ||
+  for (const FunctionDecl *F : fileScopeDecls<FunctionDecl>(Context)) {
+    if (!F->isImplicit() || !F->isThisDeclarationReferenced() ||
         !F->getBuiltinID() ||
         !Context.BuiltinInfo.isPredefinedLibFunction(F->getBuiltinID()))
       continue;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "support/source/Ranges.h"
+#include "support/ast/Children.h"
 #include "clang/AST/StmtOpenMP.h"
 
 using namespace clang;
@@ -105,16 +106,12 @@ const Stmt *trailingStatement(const Stmt *Last) {
   for (;;) {
     if (const auto *If = dyn_cast<IfStmt>(Last))
       Last = If->getElse() ? If->getElse() : If->getThen();
-    else if (const auto *While = dyn_cast<WhileStmt>(Last))
-      Last = While->getBody();
-    else if (const auto *For = dyn_cast<ForStmt>(Last))
-      Last = For->getBody();
+    else if (isa<WhileStmt, ForStmt>(Last))
+      Last = loopBody(Last);
     else if (const auto *Switch = dyn_cast<SwitchStmt>(Last))
       Last = Switch->getBody();
-    else if (const auto *Label = dyn_cast<LabelStmt>(Last))
-      Last = Label->getSubStmt();
-    else if (const auto *Case = dyn_cast<SwitchCase>(Last))
-      Last = Case->getSubStmt();
+    else if (isa<LabelStmt, SwitchCase>(Last))
+      Last = labeledStmt(Last);
     else if (const auto *Attributed = dyn_cast<AttributedStmt>(Last))
       Last = Attributed->getSubStmt();
     else if (const auto *OpenMP = dyn_cast<OMPExecutableDirective>(Last);

@@ -92,8 +92,7 @@ void Arrays::find(const Stmt *S, unsigned I, const FunctionDecl &F) {
       Call && Call->getDirectCallee() && !hasOwnBody(*Call->getDirectCallee());
   for (const Stmt *Child : S->children()) {
     const auto *Part = dyn_cast_or_null<Expr>(Child);
-    if (const auto *Address = dyn_cast<UnaryOperator>(S);
-        Address && Address->getOpcode() == UO_AddrOf)
+    if (operandOf(S, UO_AddrOf))
       if (const auto *Of = dyn_cast<ArraySubscriptExpr>(Part->IgnoreParens()))
         find(Of->getBase(), I, F);
     if (!Part || !(Element || IsOfLibrary) ||

@@ -133,15 +133,13 @@ std::pair<uint64_t, uint64_t> findLargestObjects(const ASTContext &Context,
     return Product;
   };
   const auto Visit = [&](const Stmt *S) {
-    if (const auto *Declarations = dyn_cast<DeclStmt>(S))
-      for (const Decl *D : Declarations->decls())
-        if (const auto *V = dyn_cast<VarDecl>(D);
-            V && !V->getType()->isIncompleteType())
-          Variable = std::max<uint64_t>(
-              Variable,
-              V->getType()->isConstantSizeType()
-                  ? Context.getTypeSizeInChars(V->getType()).getQuantity()
-                  : Otherwise);
+    for (const VarDecl *V : variablesDeclaredBy(S))
+      if (!V->getType()->isIncompleteType())
+        Variable = std::max<uint64_t>(
+            Variable,
+            V->getType()->isConstantSizeType()
+                ? Context.getTypeSizeInChars(V->getType()).getQuantity()
+                : Otherwise);
     const auto *Call = dyn_cast<CallExpr>(S);
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
     if (!F)
@@ -156,10 +154,8 @@ std::pair<uint64_t, uint64_t> findLargestObjects(const ASTContext &Context,
                          ? Otherwise
                          : 0);
   };
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D);
-        F && F->doesThisDeclarationHaveABody())
-      forEachIn(F->getBody(), Visit);
+  for (const FunctionDecl *F : definedFunctions(Context))
+    forEachIn(F->getBody(), Visit);
   return {Block, Variable};
 }
 

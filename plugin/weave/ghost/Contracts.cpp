@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Contracts.h"
-#include "product/LoopOutcome.h"
 #include "support/Compat.h"
 #include "support/ast/Children.h"
 #include "support/source/CBMCDialect.h"
@@ -147,10 +146,7 @@ void extendAssignsClauses(UnitWeave &Unit) {
   const auto OffsetOf = [&](SourceLocation Loc) {
     return Offsets[Unit.Tokens.indexOf(Loc)];
   };
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody())
-      continue;
+  for (const FunctionDecl *F : definedFunctions(Unit.Context))
     forEachIn(F->getBody(), [&](const Stmt *Loop) {
       const std::optional<TokenRange> Assigns = clauseOf(Loop, "assigns", Unit);
       if (!Assigns)
@@ -169,7 +165,6 @@ void extendAssignsClauses(UnitWeave &Unit) {
             Assigns->Begin - 1,
             c::quote(Assigns->empty() ? "$0" : "$0; ", c::list(Ghosts)));
     });
-  }
 }
 
 } // namespace transver

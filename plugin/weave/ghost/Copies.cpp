@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "weave/ghost/Copies.h"
-#include "product/LoopOutcome.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 

@@ -392,9 +392,8 @@ std::vector<Blocks::Global> Roots::globals() const {
   ASTContext &Context = Unit.Context;
   std::vector<Blocks::Global> All;
   llvm::DenseSet<const VarDecl *> Seen;
-  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
-    const auto *V = dyn_cast<VarDecl>(D);
-    if (!V || !V->getIdentifier() || V->getLocation().isInvalid() ||
+  for (const VarDecl *V : fileScopeDecls<VarDecl>(Unit.Context)) {
+    if (!V->getIdentifier() || V->getLocation().isInvalid() ||
         !Seen.insert(V->getCanonicalDecl()).second)
       continue;
     const VarDecl *Known = V->getDefinition();

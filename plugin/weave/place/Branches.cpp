@@ -1,8 +1,8 @@
 //===- Branches.cpp - Sites on the branches of conditions and switches ----===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "product/LoopOutcome.h"
 #include "support/Compat.h"
+#include "support/ast/Children.h"
 #include "weave/place/FunctionWeave.h"
 #include <map>
 
@@ -33,9 +33,8 @@ void collectAtoms(const Expr *Cond,
   // Look through casts, as the CFA does when it splits a condition.
   const Expr *Whole = Cond->IgnoreParenImpCasts();
   Cond = Cond->IgnoreParenCasts();
-  if (const auto *U = dyn_cast<UnaryOperator>(Cond))
-    if (U->getOpcode() == UO_LNot)
-      return collectAtoms(U->getSubExpr(), Atoms);
+  if (const Expr *Negated = operandOf(Cond, UO_LNot))
+    return collectAtoms(Negated, Atoms);
   if (const auto *C = dyn_cast<BinaryConditionalOperator>(Cond)) {
     collectAtoms(C->getCommon(), Atoms);
     return collectAtoms(C->getFalseExpr(), Atoms);

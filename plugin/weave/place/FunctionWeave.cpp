@@ -1,7 +1,7 @@
 //===- FunctionWeave.cpp - Placing the sites of a function ----------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "product/LoopOutcome.h"
+#include "support/ast/Children.h"
 #include "weave/ghost/Shadows.h"
 #include "weave/place/Walk.h"
 

@@ -1,6 +1,7 @@
 //===- OpenMP.cpp - Weaving OpenMP directives -----------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
+#include "support/ast/Children.h"
 #include "weave/place/Walk.h"
 #include "llvm/ADT/ScopeExit.h"
 
@@ -145,12 +146,11 @@ void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,
   });
   Use Ahead = Use{&Fr, false, true}.mustHoist();
   if (const auto *Decls = dyn_cast_or_null<DeclStmt>(S->getInit())) {
-    for (const Decl *D : Decls->decls())
-      if (const auto *V = dyn_cast<VarDecl>(D)) {
-        if (V->getInit())
-          Expressions.visit(V->getInit(), Ahead);
-        W.Program.Scope.push_back(V);
-      }
+    for (const VarDecl *V : variablesDeclaredBy(Decls)) {
+      if (V->getInit())
+        Expressions.visit(V->getInit(), Ahead);
+      W.Program.Scope.push_back(V);
+    }
   } else if (const auto *B = dyn_cast_or_null<BinaryOperator>(S->getInit())) {
     Expressions.visit(B->getRHS(), Ahead);
   }

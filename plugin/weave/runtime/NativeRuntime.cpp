@@ -5,6 +5,7 @@
 #include "support/Compat.h"
 #include "shared/code/Fixed.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "weave/unit/UnitWeave.h"
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/MapVector.h"
@@ -145,9 +146,8 @@ void addNativeRuntime(const RuntimeParts &Used, const ASTContext &Context,
   constexpr const char *Assume = "__VERIFIER_assume";
   bool NeedsExit = false;
   llvm::MapVector<StringRef, const FunctionDecl *> Last;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->getIdentifier() || Fresh.isRenamed(F->getName()) ||
+  for (const FunctionDecl *F : fileScopeDecls<FunctionDecl>(Context)) {
+    if (!F->getIdentifier() || Fresh.isRenamed(F->getName()) ||
         !F->isExternallyVisible())
       continue;
     if (F->getName() == Assume ||

@@ -3,7 +3,6 @@
 
 #include "weave/shadow/LoopSlice.h"
 #include "product/Access.h"
-#include "product/LoopOutcome.h"
 #include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"

@@ -91,9 +91,8 @@ static std::optional<uint64_t> constantIn(const Expr *E,
 ObjectPath PathResolver::pointee(const Expr *Pointer) const {
   Pointer = Pointer->IgnoreParens();
   const QualType T = Pointer->getType()->getPointeeType();
-  if (const auto *U = dyn_cast<UnaryOperator>(Pointer);
-      U && U->getOpcode() == UO_AddrOf)
-    return locate(U->getSubExpr());
+  if (const Expr *Object = operandOf(Pointer, UO_AddrOf))
+    return locate(Object);
   if (const auto *B = dyn_cast<BinaryOperator>(Pointer);
       B && B->isAdditiveOp() && B->getLHS()->getType()->isPointerType())
     return enclosingObject(pointee(B->getLHS()), T);
@@ -148,9 +147,8 @@ ObjectPath PathResolver::locate(const Expr *LValue) const {
   const QualType T = LValue->getType();
   if (const VarDecl *V = namedVariable(LValue))
     return {V};
-  if (const auto *U = dyn_cast<UnaryOperator>(LValue);
-      U && U->getOpcode() == UO_Deref)
-    return dereference(U->getSubExpr());
+  if (const Expr *Pointer = operandOf(LValue, UO_Deref))
+    return dereference(Pointer);
   if (const auto *Member = dyn_cast<MemberExpr>(LValue)) {
     ObjectPath P = Member->isArrow() ? dereference(Member->getBase())
                                      : locate(Member->getBase());

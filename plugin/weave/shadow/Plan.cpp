@@ -4,7 +4,6 @@
 #include "weave/shadow/Plan.h"
 #include "analysis/effects/Liveness.h"
 #include "analysis/value/SimpleTermination.h"
-#include "product/LoopOutcome.h"
 #include "support/Inputs.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"

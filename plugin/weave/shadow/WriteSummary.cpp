@@ -122,9 +122,8 @@ bool WriteSummaries::addTarget(unsigned I, const Expr *Pointer,
     return false;
   if (Plain->getType()->isArrayType())
     return addObject(I, Plain, Into);
-  if (const auto *Address = dyn_cast<UnaryOperator>(Plain);
-      Address && Address->getOpcode() == UO_AddrOf)
-    return addObject(I, Address->getSubExpr(), Into);
+  if (const Expr *Object = operandOf(Plain, UO_AddrOf))
+    return addObject(I, Object, Into);
   const auto *P = dyn_cast_or_null<ParmVarDecl>(namedVariable(Plain));
   if (!P || P->getFunctionScopeIndex() >= MaxSummarizedParameters ||
       Effects.facts(I).Assigned.count(P) || Effects.isAddressTaken(P) ||

@@ -5,6 +5,7 @@
 #include "automaton/CParser.h"
 #include "automaton/print/Print.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "weave/runtime/NativeRuntime.h"
 #include "weave/unit/Instance.h"
 #include "weave/unit/SiteText.h"
@@ -135,8 +136,7 @@ bool isSafeToRead(Firing &F, const Expr *E) {
     IsRead |= Cast->getCastKind() == CK_LValueToRValue;
     E = Cast->getSubExpr()->IgnoreParens();
   }
-  const auto *Ref = dyn_cast<DeclRefExpr>(E);
-  const auto *V = Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
+  const auto *V = declOf<VarDecl>(E);
   return IsRead && V && !V->getType().isVolatileQualified() &&
          !V->getType()->isAtomicType() &&
          (F.S.Before || F.Program.isPrivate(V));

@@ -89,10 +89,9 @@ LValuePath::LValuePath(const Expr *E, const ASTContext &Context) {
       HasVectorElement |= IsVector;
       IsPointer = !Whole;
       E = Whole ? Whole : S->getBase();
-    } else if (const auto *U = dyn_cast<UnaryOperator>(E);
-               U && U->getOpcode() == UO_Deref) {
+    } else if (const Expr *Pointer = operandOf(E, UO_Deref)) {
       IsPointer = true;
-      E = U->getSubExpr();
+      E = Pointer;
     } else {
       break;
     }

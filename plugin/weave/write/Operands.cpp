@@ -4,6 +4,7 @@
 #include "weave/write/Operands.h"
 #include "analysis/effects/DefUse.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 
@@ -140,8 +141,7 @@ bool Operands::isUnaffectedBy(const Expr *E, const Expr *Other) {
            isUnaffectedBy(B->getRHS(), Other);
   if (const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(E))
     return !Size->getTypeOfArgument()->isVariablyModifiedType();
-  const auto *Ref = dyn_cast<DeclRefExpr>(E);
-  const auto *V = Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
+  const auto *V = declOf<VarDecl>(E);
   if (!V)
     return isa<DeclRefExpr, IntegerLiteral, CharacterLiteral>(E);
   int Budget = 200;

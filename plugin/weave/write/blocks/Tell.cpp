@@ -1,6 +1,7 @@
 //===- Tell.cpp - TELL ----------------------------------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
+#include "support/ast/Children.h"
 #include "weave/unit/SiteText.h"
 #include "weave/write/Explain.h"
 
@@ -19,9 +20,8 @@ std::optional<bool> outcomeOf(const Expr *Whole, const Operation &Op) {
   if (const auto *Atom = dyn_cast<Expr>(Op.Node);
       Atom && Atom->IgnoreParenImpCasts() == Whole)
     return Op.Truth;
-  if (const auto *Not = dyn_cast<UnaryOperator>(Whole);
-      Not && Not->getOpcode() == UO_LNot) {
-    const std::optional<bool> Inner = outcomeOf(Not->getSubExpr(), Op);
+  if (const Expr *Negated = operandOf(Whole, UO_LNot)) {
+    const std::optional<bool> Inner = outcomeOf(Negated, Op);
     return Inner ? std::optional<bool>(!*Inner) : Inner;
   }
   const auto *B = dyn_cast<BinaryOperator>(Whole);
@@ -36,9 +36,8 @@ std::optional<bool> outcomeOf(const Expr *Whole, const Operation &Op) {
 /// and `||` from simple, non-constant conditions.
 bool endsInAtomicConditions(const Expr *Whole, const ASTContext &Context) {
   Whole = Whole->IgnoreParenImpCasts();
-  if (const auto *Not = dyn_cast<UnaryOperator>(Whole);
-      Not && Not->getOpcode() == UO_LNot)
-    return endsInAtomicConditions(Not->getSubExpr(), Context);
+  if (const Expr *Negated = operandOf(Whole, UO_LNot))
+    return endsInAtomicConditions(Negated, Context);
   const auto *B = dyn_cast<BinaryOperator>(Whole);
   if (B && B->isLogicalOp())
     return endsInAtomicConditions(B->getLHS(), Context) &&
@@ -61,10 +60,9 @@ const Expr *getWitnessCondition(const Stmt *S) {
     return isEmpty(If->getThen()) && (!If->getElse() || isEmpty(If->getElse()))
                ? nullptr
                : If->getCond();
-  if (const auto *While = dyn_cast_or_null<WhileStmt>(S))
-    return isEmpty(While->getBody()) ? nullptr : While->getCond();
-  const auto *For = dyn_cast_or_null<ForStmt>(S);
-  return !For || isEmpty(For->getBody()) ? nullptr : For->getCond();
+  return isa_and_nonnull<WhileStmt, ForStmt>(S) && !isEmpty(loopBody(S))
+             ? controllingExpression(S)
+             : nullptr;
 }
 
 Code emitStep(Firing &F, SourceLocation Where, StringRef Kind, StringRef Text) {

@@ -3,6 +3,7 @@
 
 #include "engines/shapes/domain/FunctionInfo.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include <numeric>
 
 using namespace clang;
@@ -20,9 +21,8 @@ static std::unique_ptr<CFA> automatonOf(const FunctionDecl &F,
 
 static bool isLiteral(const Expr *E) {
   E = E->IgnoreParenCasts();
-  if (const auto *Minus = dyn_cast<UnaryOperator>(E);
-      Minus && Minus->getOpcode() == UO_Minus)
-    E = Minus->getSubExpr();
+  if (const Expr *Operand = operandOf(E, UO_Minus))
+    E = Operand;
   const auto *Name = dyn_cast<DeclRefExpr>(E);
   return isa<IntegerLiteral>(E) ||
          (Name && isa<EnumConstantDecl>(Name->getDecl()));

@@ -371,10 +371,9 @@ private:
       return;
     for (const Stmt *Child : S->children())
       rewrite(Child);
-    if (const auto *Declaration = dyn_cast<DeclStmt>(S)) {
-      for (const Decl *D : Declaration->decls())
-        if (const auto *V = dyn_cast<VarDecl>(D))
-          checkLifetime(*V, IsOfMain && !V->getType()->isVariableArrayType());
+    if (isa<DeclStmt>(S)) {
+      for (const VarDecl *V : variablesDeclaredBy(S))
+        checkLifetime(*V, IsOfMain && !V->getType()->isVariableArrayType());
     } else if (const auto *Name = dyn_cast<DeclRefExpr>(S)) {
       if (const VarDecl *V = namedVariable(Name); V && V->getTLSKind())
         fail(S->getBeginLoc(), "a thread-local variable");

@@ -9,6 +9,7 @@
 #include "engines/shapes/transfer/Objects.h"
 #include "engines/shapes/transfer/Primitives.h"
 #include "support/Compat.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 
@@ -69,9 +70,8 @@ Value read(Path &Exec, const Value &At, QualType T) {
 /// builder.
 bool outcomeOf(Path &Exec, const Expr *E) {
   E = stripConditionCasts(E);
-  if (const auto *U = dyn_cast<UnaryOperator>(E);
-      U && U->getOpcode() == UO_LNot)
-    return !outcomeOf(Exec, U->getSubExpr());
+  if (const Expr *Negated = operandOf(E, UO_LNot))
+    return !outcomeOf(Exec, Negated);
   if (const auto *B = dyn_cast<BinaryOperator>(E)) {
     if (B->isCommaOp())
       return outcomeOf(Exec, B->getRHS());
