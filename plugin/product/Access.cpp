@@ -57,21 +57,16 @@ bool isDiscarded(const Expr *Read, const Stmt *Whole) {
 
 void valuesOfStatementExpressions(const Stmt *S,
                                   llvm::DenseSet<const Stmt *> &Into) {
-  struct Finder : Visitor {
-    llvm::DenseSet<const Stmt *> *Into;
-    bool VisitStmtExpr(StmtExpr *E) override {
-      // Before Clang 20, as in GCC, the value of `({ x;; })` is x.
-      if (!E->getType()->isVoidType())
-        for (const Stmt *Last : llvm::reverse(E->getSubStmt()->body()))
-          if (!isa<NullStmt>(Last)) {
-            Into->insert(Last);
-            break;
-          }
-      return true;
-    }
-  } Values;
-  Values.Into = &Into;
-  Values.TraverseStmt(const_cast<Stmt *>(S));
+  forEachVisited(S, [&](const Stmt *Each) {
+    // Before Clang 20, as in GCC, the value of `({ x;; })` is x.
+    if (const auto *E = dyn_cast<StmtExpr>(Each);
+        E && !E->getType()->isVoidType())
+      for (const Stmt *Last : llvm::reverse(E->getSubStmt()->body()))
+        if (!isa<NullStmt>(Last)) {
+          Into.insert(Last);
+          break;
+        }
+  });
 }
 
 bool isTrailing(const Expr *Array) {

@@ -298,46 +298,31 @@ bool ObservedEdges::match(const CPattern &P, const Operation &Op,
   return Matches;
 }
 
-namespace {
-
-struct UnseenCalls : Visitor {
-  bool VisitCallExpr(CallExpr *Call) override {
-    const FunctionDecl *F = Call->getDirectCallee();
-    auto Found = F && F->getIdentifier() ? Seen.find(F->getName()) : Seen.end();
-    if (Found == Seen.end() || Found->second.Alone)
-      return true;
-    if (!Edges)
-      Edges.emplace(*A, *Caller, F->getASTContext());
-    if (!Edges->isDropped(*Call))
-      return true;
-    diagnose(F->getASTContext().getDiagnostics(), DiagnosticsEngine::Warning,
-             Call->getExprLoc(),
-             "automaton '%0' does not match calls of '%1' whose result is "
-             "unused; match them with {%1($?)}")
-        << A->Name << F->getName();
-    Seen.erase(Found); // Warn once per function.
-    return true;
-  }
-
-  const Automaton *A = nullptr;
-  llvm::StringMap<CallPatterns> Seen;
-  const FunctionDecl *Caller = nullptr;
-  std::optional<ObservedEdges> Edges; ///< The edges of Caller; built on demand.
-};
-
-} // namespace
-
 void warnOfUnseenCalls(const Automaton &A, ASTContext &Context) {
-  UnseenCalls Finder;
-  Finder.A = &A;
-  Finder.Seen = callPatternsOf(A);
-  for (const FunctionDecl *F : definedFunctions(Context)) {
-    if (isModelCode(*F) ||
-        Context.getSourceManager().isInSystemHeader(F->getLocation()))
+  llvm::StringMap<CallPatterns> Seen = callPatternsOf(A);
+  for (const FunctionDecl *Caller : definedFunctions(Context)) {
+    if (isModelCode(*Caller) ||
+        Context.getSourceManager().isInSystemHeader(Caller->getLocation()))
       continue;
-    Finder.Caller = F;
-    Finder.Edges.reset();
-    Finder.TraverseStmt(F->getBody());
+    std::optional<ObservedEdges> Edges; // Built on demand.
+    forEachVisited(Caller->getBody(), [&](const Stmt *S) {
+      const FunctionDecl *F = directCalleeOf(S);
+      auto Found =
+          F && F->getIdentifier() ? Seen.find(F->getName()) : Seen.end();
+      if (Found == Seen.end() || Found->second.Alone)
+        return;
+      if (!Edges)
+        Edges.emplace(A, *Caller, Context);
+      const auto &Call = *cast<CallExpr>(S);
+      if (!Edges->isDropped(Call))
+        return;
+      diagnose(Context.getDiagnostics(), DiagnosticsEngine::Warning,
+               Call.getExprLoc(),
+               "automaton '%0' does not match calls of '%1' whose result is "
+               "unused; match them with {%1($?)}")
+          << A.Name << F->getName();
+      Seen.erase(Found); // Warn once per function.
+    });
   }
 }
 

@@ -6,6 +6,7 @@
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "weave/runtime/NativeRuntime.h"
 #include "clang/AST/Attr.h"
@@ -72,21 +73,15 @@ Code SharedHandlers::defineAdd(const List &L) {
 }
 
 void SharedHandlers::redirectRegistrations(const List &L) {
-  struct Finder : Visitor {
-    bool VisitDeclRefExpr(DeclRefExpr *E) override {
-      if (E->getDecl()->getCanonicalDecl() == Register)
-        Uses.insert(E);
-      return true;
-    }
-    const Decl *Register = nullptr;
-    llvm::SetVector<const DeclRefExpr *> Uses;
-  } Found;
   const FunctionDecl *F = functionNamed(L.Register, Unit.Context);
   if (!F || !F->isReferenced() || F->hasBody())
     return;
-  Found.Register = F->getCanonicalDecl();
-  Found.TraverseDecl(Unit.Context.getTranslationUnitDecl());
-  for (const DeclRefExpr *E : Found.Uses)
+  llvm::SetVector<const DeclRefExpr *> Uses;
+  forEachVisited(Unit.Context.getTranslationUnitDecl(), [&](const Stmt *S) {
+    if (declaresSameEntity(declOf<Decl>(S), F))
+      Uses.insert(cast<DeclRefExpr>(S));
+  });
+  for (const DeclRefExpr *E : Uses)
     if (const TokenIndex At = Unit.Tokens.indexOf(E->getLocation());
         At != Unit.Tokens.size()) {
       const Code Add = defineAdd(L);

@@ -31,41 +31,24 @@ std::optional<Int> constantOf(const Expr &E, const ASTContext &Context) {
 
 namespace {
 
-/// Collects the constants that each variable and member is compared with.
-class ComparisonFinder : public Visitor {
-public:
-  using Constants =
-      llvm::DenseMap<const ValueDecl *, llvm::SmallVector<Int, 4>>;
-  ComparisonFinder(const ASTContext &Context, Constants &Found)
-      : Context(Context), Found(Found) {}
+using Constants = llvm::DenseMap<const ValueDecl *, llvm::SmallVector<Int, 4>>;
 
-  bool VisitBinaryOperator(BinaryOperator *E) override {
-    if (E->isComparisonOp()) {
-      note(E->getLHS(), E->getRHS());
-      note(E->getRHS(), E->getLHS());
-    }
-    return true;
+/// If Other is a constant, adds it to each variable and member in Varies.
+void noteComparison(const Stmt *Varies, const Expr *Other,
+                    const ASTContext &Context, Constants &Found) {
+  const std::optional<Int> Constant = constantOf(*Other, Context);
+  if (!Constant)
+    return;
+  for (llvm::SmallVector<const Stmt *, 4> Work = {Varies}; !Work.empty();) {
+    const Stmt *S = Work.pop_back_val();
+    if (const auto *Name = dyn_cast<DeclRefExpr>(S))
+      Found[Name->getDecl()].push_back(*Constant);
+    else if (const auto *Member = dyn_cast<MemberExpr>(S))
+      Found[Member->getMemberDecl()].push_back(*Constant);
+    else if (isa<CastExpr, ParenExpr, UnaryOperator, BinaryOperator>(S))
+      llvm::append_range(Work, S->children());
   }
-
-private:
-  void note(const Stmt *Varies, const Expr *Other) {
-    const std::optional<Int> Constant = constantOf(*Other, Context);
-    if (!Constant)
-      return;
-    for (llvm::SmallVector<const Stmt *, 4> Work = {Varies}; !Work.empty();) {
-      const Stmt *S = Work.pop_back_val();
-      if (const auto *Name = dyn_cast<DeclRefExpr>(S))
-        Found[Name->getDecl()].push_back(*Constant);
-      else if (const auto *Member = dyn_cast<MemberExpr>(S))
-        Found[Member->getMemberDecl()].push_back(*Constant);
-      else if (isa<CastExpr, ParenExpr, UnaryOperator, BinaryOperator>(S))
-        llvm::append_range(Work, S->children());
-    }
-  }
-
-  const ASTContext &Context;
-  Constants &Found;
-};
+}
 
 /// Finds the variables and members that are assigned only constants.
 class ModeFinder : public Visitor {
@@ -87,7 +70,7 @@ public:
     return true;
   }
 
-  ComparisonFinder::Constants Values;
+  Constants Values;
   llvm::DenseSet<const ValueDecl *> Varying;
 
 private:
@@ -146,8 +129,12 @@ private:
 } // namespace
 
 NamedConstants::NamedConstants(ASTContext &Context) : Context(Context) {
-  ComparisonFinder(Context, Compared)
-      .TraverseDecl(Context.getTranslationUnitDecl());
+  forEachVisited(Context.getTranslationUnitDecl(), [&](const Stmt *S) {
+    if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isComparisonOp()) {
+      noteComparison(B->getLHS(), B->getRHS(), Context, Compared);
+      noteComparison(B->getRHS(), B->getLHS(), Context, Compared);
+    }
+  });
 }
 
 llvm::ArrayRef<Int> NamedConstants::comparedWith(const ValueDecl *Name) const {
