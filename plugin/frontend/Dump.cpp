@@ -3,7 +3,6 @@
 
 #include "analysis/races/Races.h"
 #include "analysis/value/IntervalAnalysis.h"
-#include "automaton/print/Print.h"
 #include "frontend/Job.h"
 #include "output/Input.h"
 #include "output/MapSource.h"
@@ -67,16 +66,6 @@ void dumpUnit(raw_ostream &OS, ASTContext &Context, const Options &Opts) {
     dumpCfas(OS, Context, Opts.DumpCfa);
 }
 
-void dumpAutomata(raw_ostream &OS, const LoadedAutomata &Automata,
-                  DumpKind Kind) {
-  for (const auto &E : Automata.Entries)
-    for (const Automaton &A : E->Parsed.Automata)
-      if (Kind == DumpKind::Dot)
-        printAutomatonAsDot(OS, A);
-      else
-        printAutomaton(OS, A);
-}
-
 } // namespace
 
 static bool dumpAnalysis(Job &J, raw_ostream &OS) {
@@ -111,8 +100,6 @@ static bool writeCondition(Job &J, raw_ostream &OS) {
 
 bool Job::dump() {
   llvm::raw_string_ostream OS(New.Text);
-  if (Opts.DumpAutomaton != DumpKind::None)
-    dumpAutomata(OS, *Automata, Opts.DumpAutomaton);
   dumpUnit(OS, *Context, Opts);
   if (!Opts.DumpAnalysis.empty() && !dumpAnalysis(*this, OS))
     return false;

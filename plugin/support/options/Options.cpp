@@ -249,9 +249,6 @@ bool readProgram(OptionReader &W, Options &Opts) {
   Opts.IsPart = Kind == Program::Parts;
   return true;
 }
-bool readDumpAutomaton(OptionReader &W, Options &Opts) {
-  return W.dump(Opts.DumpAutomaton);
-}
 bool readDumpCondition(OptionReader &W, Options &Opts) {
   return W.dump(Opts.DumpCondition);
 }
@@ -393,8 +390,6 @@ bool finish(const OptionReader &Last, Options &Opts) {
         }))
       return Fail("'assume=" + Twine(Name) + "' needs 'property=" + Name +
                   "' as well");
-  if (Opts.DumpAutomaton != DumpKind::None && Opts.Automata.empty())
-    return Fail("'dump-automaton' needs a property or an automaton");
   if (Opts.LoopAbstraction != LoopAbstractionKind::None &&
       (Opts.Automata.empty() || Opts.Emit == EmitKind::Object))
     return Fail("'loop-abstraction' needs a property or an automaton, and "

@@ -159,7 +159,6 @@ struct Options {
   };
   std::vector<Source> Automata;
   DumpKind DumpCfa = DumpKind::None;
-  DumpKind DumpAutomaton = DumpKind::None;
   DumpKind DumpCondition = DumpKind::None;
   DumpKind DumpProduct = DumpKind::None;
   Profile Prof = Profile::SvComp;
@@ -253,9 +252,8 @@ struct Options {
   }
 
   bool isDump() const {
-    return DumpCfa != DumpKind::None || DumpAutomaton != DumpKind::None ||
-           !DumpAnalysis.empty() || isReducerDump() || !Findings.empty() ||
-           Harness != HarnessKind::None;
+    return DumpCfa != DumpKind::None || !DumpAnalysis.empty() ||
+           isReducerDump() || !Findings.empty() || Harness != HarnessKind::None;
   }
   /// Returns true if the user asked for a dump of the condition automaton or of
   /// its product with the program. The reducer produces both dumps.
