@@ -4,22 +4,18 @@
 #include "frontend/ClosedProgram.h"
 #include "automaton/DiagnosticSink.h"
 #include "frontend/Units.h"
-#include "passes/entry/ExternalStubs.h"
 #include "passes/entry/InputUsage.h"
 #include "passes/link/AllocationFailures.h"
 #include "passes/link/Rewrites.h"
 #include "passes/link/ScanfCalls.h"
 #include "passes/link/TaskIdioms.h"
 #include "support/Compat.h"
-#include "support/Inputs.h"
 #include "support/Library.h"
 #include "support/Types.h"
 #include "support/ast/Children.h"
-#include "weave/OpenUnit.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/PatternMistakes.h"
 #include "weave/ghost/AssignedFlags.h"
-#include "weave/unit/OtherUnits.h"
 
 using namespace clang;
 

@@ -13,7 +13,6 @@
 #include "shared/OwnFiles.h"
 #include "support/Compat.h"
 #include "support/Library.h"
-#include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/ast/Children.h"
 #include "weave/unit/OtherUnits.h"

@@ -5,7 +5,6 @@
 #include "shared/code/Unroll.h"
 #include "support/Compat.h"
 #include "support/Types.h"
-#include "support/source/Prologue.h"
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Lex/Lexer.h"
 #include <set>

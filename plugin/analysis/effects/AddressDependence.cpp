@@ -4,7 +4,6 @@
 #include "analysis/effects/AddressDependence.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"

@@ -14,7 +14,6 @@
 #include "analysis/value/IntervalAnalysis.h"
 #include "analysis/value/Arguments.h"
 #include "analysis/value/FunctionIntervals.h"
-#include "analysis/value/SimpleTermination.h"
 #include "analysis/value/UnitScan.h"
 #include "product/Product.h"
 #include "support/Compat.h"

@@ -4,7 +4,6 @@
 #include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/MemoryFacts.h"
 #include "support/Compat.h"
-#include "support/Library.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"

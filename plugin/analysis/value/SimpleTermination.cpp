@@ -3,7 +3,6 @@
 
 #include "analysis/value/SimpleTermination.h"
 #include "analysis/value/IntervalTransfer.h"
-#include "analysis/value/MemoryFacts.h"
 #include "shared/code/Code.h"
 #include "support/Compat.h"
 #include "support/InvariantExport.h"

@@ -4,7 +4,6 @@
 #include "passes/link/ScanfCalls.h"
 #include "support/Compat.h"
 #include "support/Formats.h"
-#include "support/Inputs.h"
 #include "support/Library.h"
 #include "support/ast/Visitor.h"
 

@@ -15,7 +15,6 @@
 
 #include "passes/lower/Pass.h"
 #include "support/Compat.h"
-#include "support/Types.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/SetVector.h"
 

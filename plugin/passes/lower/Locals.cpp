@@ -3,7 +3,6 @@
 
 #include "passes/lower/Locals.h"
 #include "analysis/value/IntervalTransfer.h"
-#include "analysis/value/MemoryFacts.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"

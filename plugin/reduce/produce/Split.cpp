@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "reduce/produce/Split.h"
-#include "product/CallTargets.h"
 #include "product/LoopOutcome.h"
 #include "reduce/condition/Steps.h"
 #include "reduce/produce/Reachability.h"

@@ -18,7 +18,6 @@
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Process.h"
-#include "driver/support/StringUtils.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
