@@ -3,7 +3,6 @@
 
 #include "analysis/races/Races.h"
 #include "analysis/value/IntervalAnalysis.h"
-#include "automaton/print/Print.h"
 #include "frontend/Job.h"
 #include "output/Input.h"
 #include "output/MapSource.h"
@@ -13,6 +12,7 @@
 #include "reduce/produce/PlainVariables.h"
 #include "reduce/produce/Produce.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 
@@ -37,10 +37,8 @@ const struct {
 void dumpCfas(raw_ostream &OS, ASTContext &Context, DumpKind Kind) {
   std::vector<std::unique_ptr<CFA>> Automata;
   std::vector<const CFA *> Pointers;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
-    const auto *F = dyn_cast<FunctionDecl>(D);
-    if (!F || !F->doesThisDeclarationHaveABody() ||
-        Context.getSourceManager().isInSystemHeader(F->getLocation()))
+  for (const FunctionDecl *F : definedFunctions(Context)) {
+    if (Context.getSourceManager().isInSystemHeader(F->getLocation()))
       continue;
     Automata.push_back(CFA::build(*F, Context));
     Pointers.push_back(Automata.back().get());
@@ -66,16 +64,6 @@ void dumpUnit(raw_ostream &OS, ASTContext &Context, const Options &Opts) {
   else if (Opts.DumpCfa != DumpKind::None &&
            Opts.DumpCfa != DumpKind::Functions)
     dumpCfas(OS, Context, Opts.DumpCfa);
-}
-
-void dumpAutomata(raw_ostream &OS, const LoadedAutomata &Automata,
-                  DumpKind Kind) {
-  for (const auto &E : Automata.Entries)
-    for (const Automaton &A : E->Parsed.Automata)
-      if (Kind == DumpKind::Dot)
-        printAutomatonAsDot(OS, A);
-      else
-        printAutomaton(OS, A);
 }
 
 } // namespace
@@ -112,8 +100,6 @@ static bool writeCondition(Job &J, raw_ostream &OS) {
 
 bool Job::dump() {
   llvm::raw_string_ostream OS(New.Text);
-  if (Opts.DumpAutomaton != DumpKind::None)
-    dumpAutomata(OS, *Automata, Opts.DumpAutomaton);
   dumpUnit(OS, *Context, Opts);
   if (!Opts.DumpAnalysis.empty() && !dumpAnalysis(*this, OS))
     return false;

@@ -39,9 +39,8 @@ bool isDiscarded(const Expr *Read, const Stmt *Whole) {
     E = E->IgnoreParens();
     if (E == Read)
       return true;
-    if (const auto *Cast = dyn_cast<CastExpr>(E);
-        Cast && Cast->getCastKind() == CK_ToVoid) {
-      E = Cast->getSubExpr();
+    if (const Expr *Operand = operandOf(E, CK_ToVoid)) {
+      E = Operand;
     } else if (const auto *B = dyn_cast<BinaryOperator>(E);
                B && B->getOpcode() == BO_Comma) {
       if (isDiscarded(Read, B->getLHS()))
@@ -58,21 +57,16 @@ bool isDiscarded(const Expr *Read, const Stmt *Whole) {
 
 void valuesOfStatementExpressions(const Stmt *S,
                                   llvm::DenseSet<const Stmt *> &Into) {
-  struct Finder : Visitor {
-    llvm::DenseSet<const Stmt *> *Into;
-    bool VisitStmtExpr(StmtExpr *E) override {
-      // Before Clang 20, as in GCC, the value of `({ x;; })` is x.
-      if (!E->getType()->isVoidType())
-        for (const Stmt *Last : llvm::reverse(E->getSubStmt()->body()))
-          if (!isa<NullStmt>(Last)) {
-            Into->insert(Last);
-            break;
-          }
-      return true;
-    }
-  } Values;
-  Values.Into = &Into;
-  Values.TraverseStmt(const_cast<Stmt *>(S));
+  forEachVisited(S, [&](const Stmt *Each) {
+    // Before Clang 20, as in GCC, the value of `({ x;; })` is x.
+    if (const auto *E = dyn_cast<StmtExpr>(Each);
+        E && !E->getType()->isVoidType())
+      for (const Stmt *Last : llvm::reverse(E->getSubStmt()->body()))
+        if (!isa<NullStmt>(Last)) {
+          Into.insert(Last);
+          break;
+        }
+  });
 }
 
 bool isTrailing(const Expr *Array) {

@@ -5,7 +5,6 @@
 #include "support/Formats.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
