@@ -97,6 +97,10 @@ llvm::StringRef withoutBuiltin(llvm::StringRef Name);
 /// These accept a decorated name.
 bool has(llvm::StringRef Name, External E);
 bool has(llvm::StringRef Name, Trait T);
+/// Like has(), but a decorated variant, whose arguments may differ, does not count.
+inline bool hasExactly(llvm::StringRef Name, Trait T) {
+  return libraryTable().has(Name, T);
+}
 
 template <typename Class> llvm::ArrayRef<std::string> functionsOf(Class C) {
   return libraryTable().getFunctions(C);

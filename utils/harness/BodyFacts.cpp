@@ -5,7 +5,6 @@
 #include "harness/api/Conventions.h"
 #include "harness/api/Names.h"
 #include "shared/LibraryTable.h"
-#include "shared/Wildcards.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/ASTContext.h"
@@ -282,7 +281,7 @@ private:
   /// Returns true if \p Call is like `memcpy(to, p, sizeof *p)`, and \p Argument is
   /// such a `p` that points to a struct.
   static bool coversOneRecord(const CallExpr &Call, const Expr &Argument) {
-    if (!matchesAny(calledName(Call), "memcpy memmove memcmp") ||
+    if (!hasExactly(calledName(Call), Trait::PairsBytes) ||
         Call.getNumArgs() != 3)
       return false;
     const auto *Size =
@@ -320,7 +319,8 @@ private:
     } else if (const auto *Call = dyn_cast<CallExpr>(Parent)) {
       if (Call->getCallee() == &E)
         add(D, api::Read);
-      if (calledName(*Call) == "strlen" && dependsOnMissingLength(Call))
+      if (hasExactly(calledName(*Call), Trait::ReturnsLength) &&
+          dependsOnMissingLength(Call))
         return add(D, api::Read | api::Indexed | api::Scanned |
                           api::OptionalString);
       for (unsigned I = 0; I < Call->getNumArgs(); ++I)

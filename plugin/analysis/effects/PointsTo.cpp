@@ -18,8 +18,8 @@ External externalEffectOf(const FunctionDecl &F) {
     return External::Stateful;
   StringRef Name = F.getName();
   Name.consume_front("__builtin_");
-  return Name == "alloca" || Name == "alloca_with_align" ? External::Allocates
-                                                         : externalOf(F);
+  return hasExactly(Name, Trait::AllocatesOnStack) ? External::Allocates
+                                                   : externalOf(F);
 }
 
 //===----------------------------------------------------------------------===//

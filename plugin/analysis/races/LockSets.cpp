@@ -250,7 +250,7 @@ private:
         fail("the library writes 'signgam'");
       if (F && !Harmless.count(Name))
         Taken.insert(F);
-      Detaches |= F && identifierOf(*F).contains("detach");
+      Detaches |= F && has(*F, Trait::MayDetach);
     } else if (const auto *Declaration = dyn_cast<DeclStmt>(&S)) {
       for (const Decl *D : Declaration->decls())
         if (cleanupOf(*D) || D->hasAttr<SectionAttr>())
@@ -473,9 +473,8 @@ private:
     const External Effect = externalEffectOf(F);
     if (has(F, Trait::StartsAsyncCode) || has(F, Trait::Cancels) ||
         has(F, Trait::ReturnsTwice) || Effect == External::Jumps ||
-        identifierOf(F).contains("_mutexattr_setrobust") ||
-        lendsBuffer(F, Call) || (IsHidden && !Taken.empty()) ||
-        entersProgram(F))
+        has(F, Trait::MakesMutexRobust) || lendsBuffer(F, Call) ||
+        (IsHidden && !Taken.empty()) || entersProgram(F))
       return fail("a call of '" + identifierOf(F) + "'");
     if (IsHidden) {
       // The callee may release any lock, and access memory meanwhile.

@@ -9,6 +9,7 @@
 
 #include "passes/link/Rewrites.h"
 #include "support/Compat.h"
+#include "support/Library.h"
 #include "support/Types.h"
 #include "support/ast/Visitor.h"
 #include "support/source/Prologue.h"
@@ -32,7 +33,7 @@ void redirectBuiltinAliases(RewrittenUnit &Unit) {
       return;
     StringRef Name = F->getName();
     if (!Name.consume_front("__builtin_") || compat::startsWith(Name, "va_") ||
-        Name == "alloca")
+        hasExactly(Name, Trait::MeansBuiltinAlloca))
       return;
     const unsigned Plain = Context.Idents.get(Name).getBuiltinID();
     if (!Plain || !Context.BuiltinInfo.isPredefinedLibFunction(Plain))

@@ -17,30 +17,48 @@ namespace transver {
 namespace {
 
 /// Macros that disable optional parts of the library models. Each macro is
-/// defined if the program refers to none of the functions or variables listed
-/// with it.
-constexpr struct {
-  StringRef Macro, Names[3];
-} UnusedFeatures[] = {
-    {"__MODEL_NO_TEXT_STREAMS", {"open_memstream", "fmemopen"}},
-    {"__MODEL_SCANS_NO_TEXT", {"sscanf", "vsscanf", "swscanf"}},
-    {"__MODEL_GETS_NOTHING_BACK", {"ungetc", "ungetwc"}},
-    {"__MODEL_HAS_OWN_BUFFERS", {"setvbuf", "setbuf", "setbuffer"}},
-    {"__MODEL_HAS_ONE_THREAD", {"pthread_create", "thrd_create"}},
-    {"__MODEL_HAS_NO_HANDLERS", {"signal", "sigaction", "sigset"}},
-    {"__MODEL_HAS_NO_VARIABLES", {"setenv", "putenv", "getenv"}},
-    {"__MODEL_HAS_NO_ERROR_HOOK", {"error_print_progname"}},
-    {"__MODEL_HAS_ONE_PROCESS", {"fork", "vfork", "daemon"}},
-    {"__MODEL_HAS_NO_ZONE", {"tzname", "__tzname"}},
-    {"__MODEL_ASKS_FOR_NO_ERROR", {"ferror", "ferror_unlocked"}},
-    {"__MODEL_IGNORES_ERRNO", {"__errno_location", "__errno", "errno"}},
-    {"__MODEL_HAS_ONE_ORDER", {"setlocale", "uselocale"}}};
+/// defined if the program refers to none of the functions or variables with
+/// its trait.
+constexpr std::pair<StringRef, Trait> UnusedFeatures[] = {
+    {"__MODEL_NO_TEXT_STREAMS", Trait::OpensTextStream},
+    {"__MODEL_SCANS_NO_TEXT", Trait::ScansString},
+    {"__MODEL_GETS_NOTHING_BACK", Trait::PushesBackInput},
+    {"__MODEL_HAS_OWN_BUFFERS", Trait::LendsBuffer},
+    {"__MODEL_HAS_ONE_THREAD", Trait::StartsThreads},
+    {"__MODEL_HAS_NO_HANDLERS", Trait::InstallsHandler},
+    {"__MODEL_HAS_NO_VARIABLES", Trait::UsesEnvironment},
+    {"__MODEL_HAS_NO_ERROR_HOOK", Trait::HoldsCallback},
+    {"__MODEL_HAS_ONE_PROCESS", Trait::ForksProcess},
+    {"__MODEL_HAS_NO_ZONE", Trait::HoldsZoneNames},
+    {"__MODEL_ASKS_FOR_NO_ERROR", Trait::TestsError},
+    {"__MODEL_IGNORES_ERRNO", Trait::ExposesErrno},
+    {"__MODEL_HAS_ONE_ORDER", Trait::SwitchesLocale}};
 
-/// Whether the program declares \p Name to return a pointer. This distinguishes
-/// the GNU variant of a function from the POSIX one.
-bool returnsPointer(const ASTContext &Context, StringRef Name) {
-  const FunctionDecl *F = functionNamed(Name, Context);
-  return F && F->getReturnType()->isPointerType();
+bool refersToAny(const ASTContext &Context, Trait T) {
+  return llvm::any_of(functionsOf(T), [&](StringRef Name) {
+    return isReferencedIn(Context, Name);
+  });
+}
+
+/// Returns the name that \p S refers to, or an empty string.
+StringRef usedName(const Stmt *S) {
+  const auto *Use = dyn_cast<DeclRefExpr>(S);
+  return Use && Use->getDecl()->getIdentifier() ? Use->getDecl()->getName()
+                                                : "";
+}
+
+/// Returns a predicate for the uses of names with the trait \p T.
+auto usesOf(Trait T) {
+  return [=](const Stmt *S) { return hasExactly(usedName(S), T); };
+}
+
+/// Whether the program declares the GNU variant of a function that `may-return-message`.
+bool returnsMessage(const ASTContext &Context) {
+  return llvm::any_of(functionsOf(Trait::MayReturnMessage),
+                      [&](StringRef Name) {
+                        const FunctionDecl *F = functionNamed(Name, Context);
+                        return F && F->getReturnType()->isPointerType();
+                      });
 }
 
 /// Whether the program may select a locale other than "" and "C".
@@ -57,11 +75,7 @@ bool selectsOtherLocale(ASTContext &Context) {
                                              Expr::NPC_ValueDependentIsNotNull))
         Plain.insert(Call->getCallee()->IgnoreParenImpCasts());
     }
-    const auto *Use = dyn_cast<DeclRefExpr>(S);
-    const IdentifierInfo *Name =
-        Use ? Use->getDecl()->getIdentifier() : nullptr;
-    Selects |= Name && !Plain.count(Use) &&
-               (Name->isStr("setlocale") || Name->isStr("newlocale"));
+    Selects |= usesOf(Trait::TakesLocaleName)(S) && !Plain.count(cast<Expr>(S));
   });
   return Selects;
 }
@@ -138,23 +152,13 @@ unsigned countIn(const ASTContext &Context,
   return Count;
 }
 
-/// Returns a predicate for the uses of names that start with \p Prefix.
-auto usesOfPrefix(StringRef Prefix) {
-  return [=](const Stmt *S) {
-    const auto *Use = dyn_cast<DeclRefExpr>(S);
-    return Use && Use->getDecl()->getIdentifier() &&
-           compat::startsWith(Use->getDecl()->getName(), Prefix);
-  };
-}
-
-/// Whether the program uses the function \p Name, and only in calls whose
+/// Whether the program uses functions with the trait \p T, and only in calls whose
 /// argument with the given \p Index satisfies \p Accepts.
-bool isOnlyCalledWith(const ASTContext &Context, StringRef Name,
+bool isOnlyCalledWith(const ASTContext &Context, Trait T,
                       llvm::function_ref<bool(const Expr &)> Accepts,
                       unsigned Index = 1) {
   const auto IsUse = [&](const Stmt *S) {
-    return usesOfPrefix(Name)(S) &&
-           cast<DeclRefExpr>(S)->getDecl()->getName() == Name;
+    return usesOf(T)(S) && isReferencedIn(Context, usedName(S));
   };
   const auto IsAccepted = [&](const Stmt *S) {
     const auto *Call = dyn_cast<CallExpr>(S);
@@ -162,7 +166,7 @@ bool isOnlyCalledWith(const ASTContext &Context, StringRef Name,
            IsUse(Call->getCallee()->IgnoreParenImpCasts()) &&
            Accepts(*Call->getArg(Index));
   };
-  return isReferencedIn(Context, Name) &&
+  return refersToAny(Context, T) &&
          countIn(Context, IsUse) == countIn(Context, IsAccepted);
 }
 
@@ -200,11 +204,11 @@ void describeSystemCalls(const ASTContext &Context,
     return U && U->getOpcode() == UO_AddrOf &&
            U->getSubExpr()->getType().isVolatileQualified();
   };
-  if (isOnlyCalledWith(Context, "signal", onlySetsFlags) &&
+  if (isOnlyCalledWith(Context, Trait::TakesHandler2, onlySetsFlags) &&
       !countIn(Context, IsAddressOfFlag))
     Macros.push_back("__MODEL_HANDLERS_SET_FLAGS");
   std::string Requests = "__MODEL_SOME_REQUEST(is)=0";
-  if (isOnlyCalledWith(Context, "ioctl", [&](const Expr &Request) {
+  if (isOnlyCalledWith(Context, Trait::TakesRequest, [&](const Expr &Request) {
         llvm::APSInt Value;
         if (!compat::evaluateInt(Request, Context, Value))
           return false;
@@ -219,7 +223,7 @@ void describeSystemCalls(const ASTContext &Context,
                            : nullptr;
     return V && !V->isWeak();
   };
-  if (isOnlyCalledWith(Context, "ioctl", IsAddress, /*Index=*/2))
+  if (isOnlyCalledWith(Context, Trait::TakesRequest, IsAddress, /*Index=*/2))
     Macros.push_back("__MODEL_IOCTL_GETS_VARIABLES");
 }
 
@@ -233,10 +237,8 @@ bool lendsOnlyStaticBuffers(ASTContext &Context) {
                    Context, Expr::NPC_ValueDependentIsNotNull) !=
                    Expr::NPCK_NotNull;
   };
-  return llvm::all_of(functionsOf(Trait::LendsBuffer), [&](StringRef Name) {
-    return !isReferencedIn(Context, Name) ||
-           isOnlyCalledWith(Context, Name, IsStatic);
-  });
+  return !refersToAny(Context, Trait::LendsBuffer) ||
+         isOnlyCalledWith(Context, Trait::LendsBuffer, IsStatic);
 }
 
 /// Whether \p S copies a whole directory entry or its name, or takes its size.
@@ -270,11 +272,13 @@ bool isNameOfZone(const Stmt *S) {
 bool observesPermutation(const ASTContext &Context) {
   const auto IsPlainLoop = [](const Stmt *S) {
     const auto *Loop = dyn_cast<WhileStmt>(S);
-    return Loop && countIn(Loop->getCond(), usesOfPrefix("getopt")) &&
-           !countIn(Loop, usesOfPrefix("optind"));
+    return Loop && countIn(Loop->getCond(), usesOf(Trait::PermutesArguments)) &&
+           !countIn(Loop, [](const Stmt *Part) {
+             return compat::startsWith(usedName(Part), "optind");
+           });
   };
   return isReferencedIn(Context, "optind") &&
-         countIn(Context, usesOfPrefix("getopt")) >
+         countIn(Context, usesOf(Trait::PermutesArguments)) >
              countIn(Context, IsPlainLoop);
 }
 
@@ -282,7 +286,7 @@ bool observesPermutation(const ASTContext &Context) {
 bool formatsFittingDate(const Stmt *S, const ASTContext &Context) {
   const auto *Call = dyn_cast<CallExpr>(S);
   if (!Call || Call->getNumArgs() < 4 ||
-      !usesOfPrefix("strftime")(Call->getCallee()->IgnoreParenImpCasts()))
+      !usesOf(Trait::FormatsDate)(Call->getCallee()->IgnoreParenImpCasts()))
     return false;
   const auto *Literal =
       dyn_cast<clang::StringLiteral>(Call->getArg(2)->IgnoreParenImpCasts());
@@ -336,7 +340,7 @@ bool startsWithCount(const Stmt *S) {
 
 std::vector<std::string> macrosForModels(ASTContext &Context, bool IsWhole) {
   std::vector<std::string> Macros;
-  if (returnsPointer(Context, "strerror_r"))
+  if (returnsMessage(Context))
     Macros.push_back("__MODEL_GIVES_MESSAGE");
   renameHiddenMembers(Context, Macros);
   // All units must agree on the models that they share.
@@ -344,11 +348,9 @@ std::vector<std::string> macrosForModels(ASTContext &Context, bool IsWhole) {
     return Macros;
   if (provesNoUseAfterClose(Context))
     Macros.push_back("__MODEL_CLOSES_LAST");
-  for (const auto &Each : UnusedFeatures)
-    if (llvm::none_of(Each.Names, [&](StringRef Name) {
-          return isReferencedIn(Context, Name);
-        }))
-      Macros.push_back(Each.Macro.str());
+  for (const auto &[Macro, Feature] : UnusedFeatures)
+    if (!refersToAny(Context, Feature))
+      Macros.push_back(Macro.str());
   if (mayUsePercentN(Context))
     Macros.push_back("__MODEL_COUNTS_OUTPUT");
   if (readsOnlyFirstArguments(Context))
@@ -367,7 +369,7 @@ std::vector<std::string> macrosForModels(ASTContext &Context, bool IsWhole) {
     Macros.push_back("__MODEL_OBSERVES_PERMUTATION");
   if (countIn(Context, startsWithCount))
     Macros.push_back("__MODEL_SCANS_COUNT_FIRST");
-  if (countIn(Context, usesOfPrefix("strftime")) ==
+  if (countIn(Context, usesOf(Trait::FormatsDate)) ==
       countIn(Context,
               [&](const Stmt *S) { return formatsFittingDate(S, Context); }))
     Macros.push_back("__MODEL_DATES_FIT");

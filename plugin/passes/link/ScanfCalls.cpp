@@ -169,8 +169,10 @@ public:
     StringRef Plain = F->getName();
     for (StringRef Standard : {"__isoc99_", "__isoc23_"})
       Plain.consume_front(Standard);
-    const bool IsInput = Plain == "scanf", IsString = Plain == "sscanf";
-    if (!IsInput && !IsString && Plain != "fscanf")
+    const bool IsInput = hasExactly(Plain, Trait::ScansStdin);
+    if (!hasExactly(Plain, Trait::Scans) ||
+        !(IsInput || has(Plain, Trait::ScansString) ||
+          has(Plain, Trait::ScansStream)))
       return true;
     const unsigned At = !IsInput;
     const auto *Format = Call->getNumArgs() > At
@@ -196,7 +198,8 @@ public:
 private:
   void write(const DeclRefExpr &Name, StringRef Plain, unsigned NumPointers,
              const Writer &Statements) {
-    const bool IsInput = Plain == "scanf", IsString = Plain == "sscanf";
+    const bool IsInput = has(Plain, Trait::ScansStdin),
+               IsString = has(Plain, Trait::ScansString);
     Codes Before;
     if (Count == 0)
       Before = {modelLineMarker("stdio.c"), added("scans")};

@@ -86,8 +86,9 @@ public:
                           typeName(Call->getType().getCanonicalType(), Context),
                           Folded.Val.getInt().getExtValue()));
     // No library defines alloca(), which is a builtin only with the right type.
-    if (F && F->getName() == "alloca" && !F->hasBody() &&
-        Call->getNumArgs() == 1 && F->getReturnType()->isVoidPointerType() &&
+    if (F && hasExactly(F->getName(), Trait::MeansBuiltinAlloca) &&
+        !F->hasBody() && Call->getNumArgs() == 1 &&
+        F->getReturnType()->isVoidPointerType() &&
         (!F->getBuiltinID() || isWrittenForVerifiers(Context))) {
       Unit.replace(*Call->getCallee(), "__builtin_alloca");
       // Keep the conversion to a narrower parameter.

@@ -74,14 +74,17 @@ std::string foldSquareRoot(const CallExpr &E) {
   const FunctionDecl *F = E.getDirectCallee();
   if (!F || !F->getIdentifier() || F->hasBody() || E.getNumArgs() != 1)
     return "";
-  const auto Is = [&](StringRef Name, BuiltinType::Kind Type) {
-    return F->getName() == Name && E.getType()->isSpecificBuiltinType(Type) &&
+  const auto Is = [&](StringRef Suffix, BuiltinType::Kind Type) {
+    StringRef Name = F->getName();
+    return Name.consume_back(Suffix) &&
+           hasExactly(Name, Trait::ReturnsSquareRoot) &&
+           E.getType()->isSpecificBuiltinType(Type) &&
            E.getArg(0)->getType()->isSpecificBuiltinType(Type);
   };
-  const bool IsFloat = Is("sqrtf", BuiltinType::Float),
-             IsLong = Is("sqrtl", BuiltinType::LongDouble);
+  const bool IsFloat = Is("f", BuiltinType::Float),
+             IsLong = Is("l", BuiltinType::LongDouble);
   llvm::APFloat Value(0.0);
-  if (!(IsFloat || IsLong || Is("sqrt", BuiltinType::Double)) ||
+  if (!(IsFloat || IsLong || Is("", BuiltinType::Double)) ||
       !E.getArg(0)->EvaluateAsFloat(Value, F->getASTContext()) ||
       !Value.isNormal() || Value.isNegative())
     return "";

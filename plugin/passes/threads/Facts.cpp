@@ -31,7 +31,7 @@ bool isPrimitive(const FunctionDecl &F) {
   return !hasOwnBody(F) &&
          (Name == "pthread_create" ||
           ((Name.contains("pthread_") || Name.contains("_atomic_") ||
-            Name == "sched_yield") &&
+            has(Name, Trait::YieldsProcessor)) &&
            runtimeText().contains(("__transver_" + Name + "(").str())));
 }
 
@@ -343,19 +343,19 @@ private:
     if (!G)
       walk(E.getCallee());
     else if (G->hasAttr<ReturnsTwiceAttr>() ||
-             (!G->hasBody() && nameOf(G).contains("alloca")))
+             (!G->hasBody() && has(*G, Trait::ResemblesAlloca)))
       setObstacle(E.getBeginLoc(), "it calls alloca or setjmp");
     if (!Name.empty())
       P.Primitives.push_back(&E);
-    P.ObservesLocks |= Name.contains("trylock") || Name.contains("timedlock") ||
-                       (Name == "pthread_mutex_destroy" && &E != Discarded);
-    const bool Starts = Name == "pthread_create";
+    P.ObservesLocks |= has(Name, Trait::MayGiveUpLocking) ||
+                       (has(Name, Trait::FailsIfLocked) && &E != Discarded);
+    const bool Starts = has(Name, Trait::CreatesPthread);
     for (unsigned I = 0; I < E.getNumArgs(); ++I) {
       const Expr *Argument = E.getArg(I), *Object = pointeeOf(Argument);
       if (Starts && I == 2 && functionIn(Argument))
         continue;
       if (Name.empty() || !Object || (Starts && I == 3) ||
-          Name == "pthread_exit") {
+          has(Name, Trait::ExitsPthread)) {
         walk(Argument);
         continue;
       }

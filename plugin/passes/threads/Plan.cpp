@@ -9,7 +9,6 @@
 #include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
-#include "llvm/ADT/StringSwitch.h"
 
 using namespace clang;
 
@@ -37,7 +36,8 @@ Plan::Plan(LoweredUnit &Unit) : Unit(Unit), Definitions(Unit.Context) {
       CallOf[C.E] = &C;
       if (!C.E->getDirectCallee() || !isPrimitive(*C.E->getDirectCallee()))
         C.Targets = targetsOf(C.E->getCallee(), C.E->getNumArgs());
-      else if (primitiveOf(*C.E) == "pthread_create" && C.E->getNumArgs() == 4)
+      else if (has(primitiveOf(*C.E), Trait::CreatesPthread) &&
+               C.E->getNumArgs() == 4)
         Starts.push_back({C.E, targetsOf(C.E->getArg(2), 1),
                           functionIn(C.E->getArg(2)) != nullptr});
     }
@@ -123,9 +123,9 @@ void Plan::findConcurrentCode() {
       }
   for (auto &[Decl, F] : Functions)
     for (const Call &C : F->Calls) {
-      if (primitiveOf(*C.E) == "pthread_create")
+      if (has(primitiveOf(*C.E), Trait::CreatesPthread))
         Creators.push_back(nodeOf(*F));
-      if (primitiveOf(*C.E) == "pthread_exit")
+      if (has(primitiveOf(*C.E), Trait::ExitsPthread))
         Exiters.push_back(nodeOf(*F));
     }
   const llvm::BitVector InThread = Graph->reachableFrom(StartRoutines),
@@ -148,8 +148,8 @@ void Plan::findConcurrentCode() {
       };
       unsigned Begin = F->IsConcurrent ? 0 : F->Begin;
       for (const Call &C : F->Calls) {
-        bool Starts = primitiveOf(*C.E) == "pthread_create",
-             Exits = primitiveOf(*C.E) == "pthread_exit";
+        bool Starts = has(primitiveOf(*C.E), Trait::CreatesPthread),
+             Exits = has(primitiveOf(*C.E), Trait::ExitsPthread);
         // If this call is the one that creates the first thread, its callee is
         // entered before any other thread exists.
         const bool IsFirst =
@@ -213,22 +213,18 @@ StepKind Plan::stepKindOf(const CallExpr &E) const {
                            : Its->isNullPointerConstant(
                                  Unit.Context, Expr::NPC_NeverValueDependent));
   };
-  if (const StringRef Name = primitiveOf(E); !Name.empty())
-    return llvm::StringSwitch<StepKind>(Name)
-        .Case("pthread_create",
-              IsOwn(0) ? StepKind::Release : StepKind::Visible)
-        .Case("pthread_join", IsOwn(1) ? StepKind::Acquire : StepKind::Visible)
-        .EndsWith("_lock",
-                  ObservesLocks ? StepKind::Visible : StepKind::Acquire)
-        .EndsWith("_unlock",
-                  ObservesLocks ? StepKind::Visible : StepKind::Release)
-        .Case("pthread_cond_wait", StepKind::Visible)
-        .StartsWith("pthread_cond_", StepKind::Invisible)
-        .Case("pthread_self", StepKind::Invisible)
-        .Case("pthread_equal", StepKind::Invisible)
-        .Case("sched_yield", StepKind::Invisible)
-        .Case("__VERIFIER_atomic_begin", StepKind::Acquire)
-        .Default(StepKind::Visible);
+  if (const StringRef Name = primitiveOf(E); !Name.empty()) {
+    const auto Is = [&](Trait T) { return has(Name, T); };
+    if ((Is(Trait::CreatesPthread) && IsOwn(0)) ||
+        (Is(Trait::ReleasesLock) && !ObservesLocks))
+      return StepKind::Release;
+    if ((Is(Trait::JoinsPthread) && IsOwn(1)) ||
+        (Is(Trait::AcquiresLock) && !ObservesLocks) ||
+        Is(Trait::BeginsAtomicSection))
+      return StepKind::Acquire;
+    return Is(Trait::InvisibleToThreads) ? StepKind::Invisible
+                                         : StepKind::Visible;
+  }
   const FunctionDecl *F = E.getDirectCallee();
   if (!F || isAtomic(E))
     return StepKind::Visible;
@@ -246,7 +242,7 @@ StepKind Plan::stepKindOf(const CallExpr &E) const {
 }
 
 bool Plan::resumes(const CallExpr &E) const {
-  return primitiveOf(E) == "pthread_exit" ||
+  return has(primitiveOf(E), Trait::ExitsPthread) ||
          (!isAtomic(E) &&
           llvm::any_of(CallOf.lookup(&E)->Targets,
                        [](const Function *F) { return F->Resumes; }));

@@ -5,6 +5,7 @@
 #include "cfa/EvaluationOrder.h"
 #include "passes/threads/Frame.h"
 #include "support/Compat.h"
+#include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
@@ -288,7 +289,7 @@ private:
     const StepKind How = IsLibrary && Primitive.empty() && !P.isAtomic(*E)
                              ? StepKind::Invisible
                              : P.stepKindOf(*E);
-    if (Primitive == "pthread_cond_wait" && E->getNumArgs() == 2) {
+    if (has(Primitive, Trait::WaitsOnCondition) && E->getNumArgs() == 2) {
       value(E->getArg(0), false);
       const Code Mutex = value(E->getArg(1));
       const Code Error =
@@ -302,9 +303,9 @@ private:
           c::quote("$0 ? $0 : __transver_pthread_mutex_lock($1)", Error, Mutex),
           How, IsUsed);
     }
-    if (const bool Joins = Primitive == "pthread_join";
+    if (const bool Joins = has(Primitive, Trait::JoinsPthread);
         Unit.Opts.Avoids & AvoidBlocking && E->getNumArgs() &&
-        (Joins || Primitive == "pthread_mutex_lock")) {
+        (Joins || has(Primitive, Trait::LocksMutex))) {
       Codes Arguments;
       for (const Expr *Argument : E->arguments())
         Arguments.push_back(value(Argument));
@@ -401,8 +402,9 @@ private:
            (!Atomic || Atomic->getOp() == AtomicExpr::AO__c11_atomic_load ||
             Atomic->getOp() == AtomicExpr::AO__atomic_load_n) &&
            (!Call ||
-            (primitiveOf(*Call) == "pthread_cond_wait" && !P.ObservesLocks) ||
-            primitiveOf(*Call) == "sched_yield") &&
+            (has(primitiveOf(*Call), Trait::WaitsOnCondition) &&
+             !P.ObservesLocks) ||
+            has(primitiveOf(*Call), Trait::YieldsProcessor)) &&
            llvm::all_of(S->children(),
                         [&](const Stmt *Part) { return onlySpins(Part); });
   }

@@ -297,7 +297,7 @@ private:
                !compat::startsWith(V->getName(), "__transver_");
       return anyIn(D->getBody(), [](const Stmt *S) {
         return isa<CallExpr>(S) &&
-               primitiveOf(*cast<CallExpr>(S)) == "pthread_self";
+               has(primitiveOf(*cast<CallExpr>(S)), Trait::IdentifiesThread);
       });
     };
     for (const FunctionDecl *Handler : P.takenFunctions())

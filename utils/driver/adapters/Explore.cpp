@@ -66,7 +66,7 @@ std::string findUnportableExternal(const std::string &Object) {
   for (StringRef Name : *Used) {
     Name.consume_front("transver_");
     // Types such as jmp_buf and pthread_mutex_t differ in size.
-    if (matchesAny(Name, "pthread_* *jmp*") ||
+    if (hasExactly(Name, Trait::DependsOnLayout) ||
         (!isDeterministic(Name, /*HasInput=*/false) &&
          !matchesAny(
              Name,
@@ -189,8 +189,7 @@ bool buildWithMemorySanitizer(Session &S) {
     return build(S, determinismFlags(S.T), Failure);
   std::vector<std::string> Flags = minimalMemorySanitizerFlags();
   Flags.push_back(S.T.Property.OverflowMayDiverge ? "-ftrapv" : "-fwrapv");
-  for (const std::string Name : {"malloc", "calloc", "free", "memcpy",
-                                 "memmove", "memset", "memcmp", "strlen"})
+  for (const std::string &Name : functionsOf(Trait::ReplacedInMsan32))
     Flags.push_back("-D" + Name + "=__msan_checked_" + Name);
   if (!build(S, Flags, Failure,
              {"-no-pie", S.T.RuntimeDir + "/common/msan32.c"}))
@@ -201,10 +200,11 @@ bool buildWithMemorySanitizer(Session &S) {
     return consumeError(Used.takeError()), false;
   return all_of(*Used, [](StringRef Name) {
     // The instrumentation calls memset() on the shadow.
-    return Name == "memset" || Name == "_GLOBAL_OFFSET_TABLE_" ||
-           Name == "__VERIFIER_assume" || Name == "__VERIFIER_nondet_bool" ||
-           matchesAny(Name, "__msan_* reach_error exit abort __assert_fail "
-                            "__stack_chk_* __*di3");
+    return hasExactly(Name, Trait::SetsBytes) ||
+           hasExactly(Name, Trait::EndsPlainly) ||
+           Name == "_GLOBAL_OFFSET_TABLE_" || Name == "__VERIFIER_assume" ||
+           Name == "__VERIFIER_nondet_bool" ||
+           matchesAny(Name, "__msan_* reach_error __stack_chk_* __*di3");
   });
 }
 
@@ -221,7 +221,7 @@ bool hasUncheckedLibraryCall(const Session &S) {
            is_contained(Library.getTraits(Name), Trait::DuplicatesString) ||
            is_contained(Library.getTraits(Name), Trait::IsDeterministic) ||
            (Library.getEffect(Name) == External::Pure && Name.front() != '_' &&
-            Name != "strlen");
+            !hasExactly(Name, Trait::ReturnsLength));
   });
 }
 

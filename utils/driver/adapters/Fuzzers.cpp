@@ -35,13 +35,8 @@ namespace transver {
 std::vector<std::string> fuzzedProgramFlags() {
   std::vector<std::string> Flags = singleProcessFlags();
   Flags.push_back("-Dmain=transver_fuzzed_main");
-  for (StringRef Name :
-       {"fopen", "freopen", "open", "access", "stat", "lstat", "getenv",
-        "sleep", "usleep", "nanosleep", "select", "pselect", "poll"})
-    Flags.push_back(("-D" + Name + "=transver_" + Name).str());
-  Flags.insert(Flags.end(),
-               {"-Dfopen64=transver_fopen", "-Dfreopen64=transver_freopen",
-                "-Dopen64=transver_open"});
+  for (StringRef Name : functionsOf(Trait::ReplacedInFuzzer))
+    Flags.push_back(("-D" + Name + "=transver_" + Name.rtrim("64")).str());
   return Flags;
 }
 

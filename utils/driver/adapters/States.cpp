@@ -16,6 +16,7 @@
 #include "driver/adapters/Reached.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/support/Target.h"
+#include "shared/LibraryTable.h"
 #include "shared/Profile.h"
 #include "shared/Wildcards.h"
 #include "llvm/ADT/StringExtras.h"
@@ -48,13 +49,16 @@ Answer searchStates(Session &S, std::vector<std::string> Flags,
   if (!Used)
     return Answer::failed(toString(Used.takeError()));
   for (const std::string &Name : *Used)
-    if (!matchesAny(
-            Name,
-            "__VERIFIER_* reach_error exit abort __assert_fail memset memcpy "
-            "__msan_* __stack_chk_* __*di3 _GLOBAL_OFFSET_TABLE_"))
+    if (!hasExactly(Name, Trait::EndsPlainly) &&
+        !hasExactly(Name, Trait::SetsBytes) &&
+        !hasExactly(Name, Trait::CopiesBytes) &&
+        !matchesAny(Name, "__VERIFIER_* reach_error __msan_* __stack_chk_* "
+                          "__*di3 _GLOBAL_OFFSET_TABLE_"))
       return inapplicable("the program uses '" + Name + "'");
   // The library's memcpy() does not copy the shadow.
-  if (HasShadow && Used->count("memcpy"))
+  if (HasShadow && any_of(*Used, [](StringRef Name) {
+        return hasExactly(Name, Trait::CopiesBytes);
+      }))
     return Answer::unknown("an uninitialized value may go unnoticed");
 
   std::vector<std::string> Link = {
@@ -63,7 +67,8 @@ Answer searchStates(Session &S, std::vector<std::string> Flags,
       "-O1",
       "-no-pie",
       "-fno-pie",
-      "-Wl,-z,now,--wrap=main,--wrap=exit,--wrap=abort,--wrap=__assert_fail",
+      "-Wl,-z,now,--wrap=main,--wrap=" +
+          join(functionsOf(Trait::EndsPlainly), ",--wrap="),
       S.file("program.o"),
       S.T.RuntimeDir + "/explore/states.c",
       "-o",

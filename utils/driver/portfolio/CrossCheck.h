@@ -24,8 +24,8 @@ namespace transver {
 /// The note on a confirmed violation of a property that was proved.
 constexpr char ContradictsProof[] =
     "this is also a bug in TransVer, which had proved the property; please "
-    "send "
-    "us the preprocessed program (clang -E), your command line, the output of "
+    "send us the preprocessed program (clang -E), your command line, the "
+    "output of "
     "'transver --version' and this message";
 
 /// Tests the proofs of the properties \p Proved of \p P, until about \p End.

@@ -72,8 +72,9 @@ static void qualifyUnreproduced(const InstrumentedProgram &P, size_t FoundNote,
                              (Violates("SEGV") || Violates("leaked") ||
                               Violates("use-of-uninitialized-value"));
   std::string Caveat;
-  if (isEndless(V.Alarm, P.Report) &&
-      any_of(Chosen, [](StringRef Name) { return Name.contains("rand"); }))
+  if (isEndless(V.Alarm, P.Report) && any_of(Chosen, [](StringRef Name) {
+        return has(Name, Trait::ResemblesRand);
+      }))
     Caveat =
         "the random number generator may have to repeat its results forever";
   else if (V.Run.Fault == "stack-overflow" || Violates("stack-overflow"))

@@ -3,6 +3,7 @@
 
 #include "harness/api/Interface.h"
 #include "harness/api/Names.h"
+#include "shared/LibraryTable.h"
 #include "shared/Serialize.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/StringExtras.h"
@@ -70,28 +71,25 @@ namespace {
 /// Returns what an undefined function or a function pointer does with an
 /// argument, judging by its name.
 int64_t externalUse(StringRef Callee, int64_t Position) {
-  const auto Is = [&](StringRef Patterns) {
-    return matchesAny(Callee, Patterns);
-  };
+  const auto Is = [&](Trait T) { return hasExactly(Callee, T); };
   if (mentions(Callee, "*free dealloc* fclose"))
     return Freed;
   if (mentions(Callee, "*alloc allocate reallocate"))
     return AllocationSize |
            (mentions(Callee, "*realloc*") ? Freed : int64_t(0));
-  if (Position == 0 && Is("fopen* open open64 stat lstat access opendir"))
+  if (Position == 0 && Is(Trait::TakesPath1))
     return Read | UsedAsPath;
-  if (Position == 0 && Is("memset bzero"))
+  if (Position == 0 && Is(Trait::Clears1))
     return Written | WrittenFirst | Cleared | Indexed;
-  if (Position == 0 &&
-      Is("memcpy memmove str*cpy *sprintf *snprintf fread fgets"))
+  if (Position == 0 && Is(Trait::Overwrites1))
     return Written | WrittenFirst | Indexed;
-  if (Position == 0 && Is("str*cat"))
+  if (Position == 0 && Is(Trait::AppendsTo1))
     return Written | Indexed;
-  if (Is("strlen strdup strcpy strcat strcmp strcasecmp"))
+  if (Is(Trait::TakesStrings))
     return Read | Indexed | Scanned | UsedAsString;
-  if (Is("str* ato* sscanf *printf *puts"))
-    return Read | Indexed | (Is("strn*") ? int64_t(0) : Scanned);
-  return Read | (Is("mem* fwrite") ? Indexed | Subscript : 0);
+  if (Is(Trait::TakesText))
+    return Read | Indexed | (Is(Trait::LimitsText) ? int64_t(0) : Scanned);
+  return Read | (Is(Trait::TakesArrays) ? Indexed | Subscript : 0);
 }
 
 /// Summarizes functions bottom-up. A recursive call contributes what is known

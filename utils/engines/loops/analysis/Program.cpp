@@ -53,7 +53,7 @@ FlowGraph::FlowGraph(const Function &F)
     if (const StringRef Name =
             calleeOf(*Call) ? calleeOf(*Call)->getName() : "";
         Call->isTerminator() || Call->hasFnAttr(Attribute::ReturnsTwice) ||
-        Name.contains("setjmp") || has(Name, Trait::ReturnsTwice))
+        has(Name, Trait::ResemblesSetjmp) || has(Name, Trait::ReturnsTwice))
       HasOnlySetjmp =
           !std::exchange(Unsupported, Call) && !Call->isTerminator();
 }

@@ -3,6 +3,7 @@
 
 #include "engines/loops/analysis/KnownCalls.h"
 #include "engines/loops/analysis/Slice.h"
+#include "shared/LibraryTable.h"
 #include "llvm/Analysis/ValueTracking.h"
 
 using namespace llvm;
@@ -82,7 +83,7 @@ Ref Slice::advancesStream(Activation &A, const CallBase &Call) {
           if (const Ref Size = valueOf(*In, *I.getOperand(0));
               Size != number(0) && isInvariant(Size, *Main))
             return truth(false);
-  if (P.targetOf(Call)->getName() != "deflate")
+  if (!hasExactly(P.targetOf(Call)->getName(), Trait::MayFlushForever))
     return truth(true);
   // The other modes may write flush markers forever.
   constexpr Int NoFlush = 0, Finish = 4;
