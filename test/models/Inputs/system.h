@@ -12,7 +12,6 @@ CASE(malloc_usable_size) { void *p = malloc(5); out((long)F(malloc_usable_size)(
 /* Processes */
 TELLS(getpid) TELLS(getppid) TELLS(gettid) TELLS(getpgrp) BOTH(getpgid, OR_BAD(0, -1)) BOTH(getsid, OR_BAD(0, -1)) BOTH(setpgid, 0, OR_BAD(0, -1)) BOTH(setsid) TELLS(setpgrp)
 CASE(fork) { const pid_t child = F(fork)(); REALLY(if (!child) _exit(0); status_of(child)); out(child); }
-CASE(vfork) { const pid_t child = F(vfork)(); if (!IS_MODEL && !child) _exit(0); REALLY(status_of(child)); out(child); }
 /* The real function returns in another process, which reports through a pipe. */
 CASE(daemon) {
   const pid_t before = F(getpid)();

@@ -518,7 +518,11 @@ static int seek(struct stream *s, long offset, int whence, _Bool may_fail) {
   enum { __model_files_stay };
   check_not_closed(s);
   long base = whence == SEEK_SET ? 0 : position(s);
-  if (whence == SEEK_END)
+  /* An earlier seek may have gone past the end. */
+  if (whence == SEEK_END && base > 0 && (!s->has_size || s->size < s->at) &&
+      __VERIFIER_nondet_bool())
+    base = s->size = __model_within(0, base), s->has_size = 1;
+  else if (whence == SEEK_END)
     base += s->pushback_count + remaining(s);
   if (offset < -base || offset > LONG_MAX - base || (may_fail && __VERIFIER_nondet_bool())) {
 #ifndef __MODEL_ASKS_FOR_NO_ERROR /* It flushes first. */
@@ -551,7 +555,10 @@ void rewind(FILE *f) {
 static long position_or_error(struct stream *s) {
   check_not_closed(s);
   BEYOND_UNWINDING(s->is_pipe, the_position_of_an_inherited_descriptor);
-  return __VERIFIER_nondet_bool() ? __model_fail(-1) : position(s);
+  if (__VERIFIER_nondet_bool())
+    return __model_fail(-1);
+  /* The limit on inputs does not bound what the program writes or skips. */
+  return s->is_output ? AT(KEY(s), __model_within(0, LONG_MAX)) - s->pushback_count : position(s);
 }
 long ftell(FILE *f) { return position_or_error((struct stream *)f); }
 off_t ftello(FILE *f) { return position_or_error((struct stream *)f); }

@@ -6,7 +6,7 @@
 
 /* The model of DIR, allocated by opendir() and freed by closedir(). */
 struct directory {
-  struct dirent entry;
+  struct dirent entry, other; /* a result may or may not be where the previous one was */
   int file; /* 0 until dirfd() is called */
 };
 
@@ -34,8 +34,9 @@ static struct dirent *next(DIR *d) {
   BEYOND(1, a_copy_of_a_whole_directory_entry);
 #endif
   __model_took();
-  fill(&f->entry);
-  return &f->entry;
+  if (__VERIFIER_nondet_bool())
+    return fill(&f->other), &f->other;
+  return fill(&f->entry), &f->entry;
 }
 struct dirent *readdir(DIR *d) { return next(d); }
 /* Returns the error number instead of setting errno. */

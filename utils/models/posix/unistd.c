@@ -241,7 +241,6 @@ static pid_t fork_process(void) {
   return child;
 }
 pid_t fork(void) { return fork_process(); }
-pid_t vfork(void) { return fork_process(); } /* the child may only exec or exit */
 unsigned alarm(unsigned seconds) { return (void)seconds, __VERIFIER_nondet_uint(); }
 int gethostname(char *to, size_t size) {
   if (size == 0 ||
