@@ -218,7 +218,7 @@ private:
   static bool receivesNewString(const CallExpr &Call, const Type &Pointer) {
     return has(*Call.getDirectCallee(), Trait::Scans) &&
            Pointer.getPointeeType()->isCharType() &&
-           llvm::any_of(Call.arguments(), [](const Expr *Argument) {
+           llvm::any_of(Call.arguments(), [&](const Expr *Argument) {
              const auto *Format =
                  dyn_cast<StringLiteral>(Argument->IgnoreParenImpCasts());
              bool Allocates = false;
