@@ -103,6 +103,8 @@ constexpr ModelAssumption ModelAssumptions[] = {
     {"__model_most_seconds", "bounded-cpu-time",
      "for up to 34 years of processor time", ModelAssumption::Machine,
      ModelAssumption::AllButShapes},
+    {"__model_plain_zones", "plain-zones",
+     "for time zones that TZ can state, without leap seconds"},
     {"__model_peers_respond", "responsive-peers",
      "for network peers that eventually respond"},
     {"__model_ignores_no_signal", "default-signals",

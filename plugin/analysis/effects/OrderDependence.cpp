@@ -10,7 +10,6 @@
 #include "support/ModelCode.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
-#include "llvm/ADT/EquivalenceClasses.h"
 
 using namespace clang;
 
@@ -29,10 +28,7 @@ struct Footprint {
   bool MayEnd = false;  ///< It may end the program.
   bool MayFail = false; ///< It has an operation that may be undefined.
 
-  llvm::SmallPtrSet<const VarDecl *, 4> Named; ///< By the expression itself.
-
   void join(const Footprint &Other) {
-    Named.insert(Other.Named.begin(), Other.Named.end());
     ReadsErrno |= Other.ReadsErrno;
     SetsErrno |= Other.SetsErrno;
     MayEnd |= Other.MayEnd;
@@ -93,7 +89,6 @@ public:
       if (Counts(I))
         forEachIn(Unit.Functions[I].Decl->getBody(), [&](const Stmt *S) {
           addOwn(*S, /*ForCaller=*/true, Own[I]);
-          relateVariables(*S);
         });
     ByComponent = Graph.summarize(Own);
     for (Current = 0; Current < Own.size() && !Found; ++Current)
@@ -150,6 +145,7 @@ private:
                                                           : To.Writes);
     }
     To.MayEnd |= has(F, Trait::Exits);
+    To.MayFail |= F.isNoReturn() && !has(F, Trait::Exits);
     To.SetsErrno |=
         Effect == External::Stateful &&
         (!has(F, Trait::IsDeterministic) || has(F, Trait::StoresEndPointer));
@@ -160,6 +156,9 @@ private:
 
   /// Adds the accesses of \p S itself, without those of its children and callees.
   void addOwn(const Stmt &S, bool ForCaller, Footprint &To) {
+    To.MayFail |= isa<WhileStmt, DoStmt, ForStmt, GotoStmt>(S) ||
+                  (isa<CastExpr>(S) &&
+                   cast<CastExpr>(S).getCastKind() == CK_FloatingToIntegral);
     if (Arith A; isa<Expr>(S) && getArith(cast<Expr>(&S), Unit.Context, A))
       To.MayFail |=
           (A.Type->isSignedIntegerType() && !alwaysFits(A, Unit.Context)) ||
@@ -222,14 +221,8 @@ private:
 
   /// Returns true if \p A may exit for just the values for which \p B fails, as in
   /// `f(checked(n), 100 / n)`.
-  bool mayGuard(const Footprint &A, const Footprint &B) const {
-    return A.MayEnd && B.MayFail &&
-           (overlap(A.Reads, B.Reads) ||
-            llvm::any_of(A.Named, [&](const VarDecl *One) {
-              return llvm::any_of(B.Named, [&](const VarDecl *Other) {
-                return Related.isEquivalent(One, Other);
-              });
-            }));
+  static bool mayGuard(const Footprint &A, const Footprint &B) {
+    return A.MayEnd && B.MayFail;
   }
 
   /// Returns true if \p Call is of a wrapper of the allocator that rejects no value.
@@ -268,29 +261,6 @@ private:
            });
   }
 
-  /// Relates each variable that \p S assigns to those from which it gets its value.
-  void relateVariables(const Stmt &S) {
-    const auto Relate = [&](const VarDecl *V, const Expr *Value) {
-      if (V)
-        forEachOutsideSizeof(Value, [&](const Stmt *Each) {
-          if (const VarDecl *From = isa<DeclRefExpr>(Each)
-                                        ? namedVariable(cast<Expr>(Each))
-                                        : nullptr)
-            Related.unionSets(V->getCanonicalDecl(), From);
-        });
-    };
-    if (const auto *B = dyn_cast<BinaryOperator>(&S); B && B->isAssignmentOp())
-      Relate(namedVariable(B->getLHS()), B->getRHS());
-    for (const VarDecl *V : variablesDeclaredBy(&S))
-      Relate(V, V->getInit());
-    const auto *Call = dyn_cast<CallExpr>(&S);
-    if (const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-        F && hasOwnBody(*F))
-      for (const auto [Parameter, Argument] :
-           llvm::zip(F->getDefinition()->parameters(), Call->arguments()))
-        Relate(Parameter, Argument);
-  }
-
   /// Returns the footprint of \p S, and sets Found if a part of it depends on the order.
   Footprint check(const Stmt *S) {
     Footprint All;
@@ -308,17 +278,12 @@ private:
     if (!Found && modifiesTwice(*S))
       Found = cast<Expr>(S);
     addOwn(*S, /*ForCaller=*/false, All);
-    if (const VarDecl *V =
-            isa<DeclRefExpr>(S) ? namedVariable(cast<Expr>(S)) : nullptr)
-      All.Named.insert(V);
     if (const auto *Call = dyn_cast<CallExpr>(S)) {
       const bool Ended = All.MayEnd;
       All.join(ByComponent[Graph.componentOf(Graph.nodeOf(*Call))]);
       if (endsOnlyWithoutMemory(*Call))
         All.MayEnd = Ended;
     }
-    if (!isa<Expr>(S))
-      All.Named.clear();
     return All;
   }
 
@@ -327,7 +292,6 @@ private:
   PointsTo Pointers;
   NewBlocks Blocks;
   llvm::DenseMap<const FunctionDecl *, bool> Wrappers;
-  llvm::EquivalenceClasses<const VarDecl *> Related;
   std::vector<Footprint> ByComponent;
   unsigned Current = 0; ///< The function that is being checked.
   const Expr *Found = nullptr;

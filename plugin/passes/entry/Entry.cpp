@@ -383,6 +383,10 @@ private:
                   "= $3; $3 = __entry_all; } else",
                   Out.Before.choice(), OtherCount, Other.LValue, Count);
         Out.add("$0 += $1 - $2;", S.LValue, OtherCount, Count);
+      } else if (!OtherCount.empty() && OtherCount.str() != "1ul") {
+        Out.add("unsigned long __entry_at = $0;", Out.Before.count());
+        Out.assume(c::quote("__entry_at < $0", OtherCount));
+        Out.add("$0 += __entry_at;", S.LValue);
       }
       Out.add("__entry_shares = 1; } else");
     }

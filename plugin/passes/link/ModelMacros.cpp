@@ -8,6 +8,7 @@
 #include "support/Sources.h"
 #include "support/Types.h"
 #include "support/ast/Children.h"
+#include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseSet.h"
 
@@ -239,6 +240,23 @@ bool lendsOnlyStaticBuffers(ASTContext &Context) {
          isOnlyCalledWith(Context, Trait::LendsBuffer, IsStatic);
 }
 
+/// Whether the program may access a buffer that it has given to a stream.
+bool sharesBuffers(ASTContext &Context) {
+  const auto IsPrivate = [&](const Expr &Buffer) {
+    const VarDecl *V = namedVariable(Buffer.IgnoreParenImpCasts());
+    if (!V)
+      return Buffer.isNullPointerConstant(Context,
+                                          Expr::NPC_ValueDependentIsNotNull) !=
+             Expr::NPCK_NotNull;
+    return V->getType()->isArrayType() &&
+           countIn(Context, [&](const Stmt *S) {
+             return addressedBy(*S) && variableOf(addressedBy(*S)) == V;
+           }) == 1;
+  };
+  return refersToAny(Context, Trait::LendsBuffer) &&
+         !isOnlyCalledWith(Context, Trait::LendsBuffer, IsPrivate);
+}
+
 /// Whether \p S copies a whole directory entry or its name, or takes its size.
 bool usesWholeEntry(const Stmt *S) {
   if (const auto *Call = dyn_cast<CallExpr>(S);
@@ -362,6 +380,8 @@ std::vector<std::string> macrosForModels(ASTContext &Context, bool IsWhole) {
     Macros.push_back("__MODEL_COPIES_ENTRIES");
   if (lendsOnlyStaticBuffers(Context))
     Macros.push_back("__MODEL_BUFFERS_STAY");
+  if (sharesBuffers(Context))
+    Macros.push_back("__MODEL_SHARES_BUFFERS");
   if (observesPermutation(Context))
     Macros.push_back("__MODEL_OBSERVES_PERMUTATION");
   if (countIn(Context, startsWithCount))

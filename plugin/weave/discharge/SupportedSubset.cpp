@@ -39,8 +39,8 @@ bool isSupportedNode(const Stmt &S) {
 /// The attributes that change no execution, followed by those that the analyses
 /// know.
 constexpr char SupportedAttributes[] =
-    " always_inline analyzer_noreturn annotate artificial assume_aligned "
-    "availability btf_decl_tag cold counted_by deprecated diagnose_if "
+    " always_inline analyzer_noreturn annotate artificial "
+    "availability btf_decl_tag cold deprecated diagnose_if "
     "enum_extensibility error fallthrough flag_enum flatten format format_arg "
     "hot leaf likely loop maybe_unused minsize no_builtin "
     "no_instrument_function no_profile_instrument_function no_stack_protector "
@@ -81,6 +81,34 @@ bool mayEscapeWhileInitialized(const VarDecl &V) {
          anyIn(V.getInit(), [&](const Stmt *S) {
            return addressedBy(*S) && variableOf(addressedBy(*S)) == &V;
          });
+}
+
+/// Returns true if \p F may do more than its attribute says. A compiler drops or merges its calls.
+bool breaksPurity(const FunctionDecl &F) {
+  const bool IsConst = F.hasAttr<ConstAttr>();
+  if ((!IsConst && !F.hasAttr<PureAttr>()) ||
+      F.getASTContext().getSourceManager().isInSystemHeader(F.getLocation()))
+    return false;
+  const auto IsOuter = [](const Expr *Object) {
+    const VarDecl *V = variableOf(Object);
+    return !V || (V->hasGlobalStorage() &&
+                  !V->getType().isConstant(V->getASTContext()));
+  };
+  return anyIn(F.getBody(), [&](const Stmt *S) {
+    if (const auto *Call = dyn_cast<CallExpr>(S)) {
+      const FunctionDecl *Callee = Call->getDirectCallee();
+      return !Callee || !(Callee->hasAttr<ConstAttr>() ||
+                          (!IsConst && Callee->hasAttr<PureAttr>()) ||
+                          (!hasOwnBody(*Callee) &&
+                           (externalOf(*Callee) == External::Pure ||
+                            Callee->isNoReturn())));
+    }
+    const auto *Load = dyn_cast<CastExpr>(S);
+    return isa<AtomicExpr, AsmStmt>(S) ||
+           (targetOf(S) && IsOuter(targetOf(S))) ||
+           (IsConst && Load && Load->getCastKind() == CK_LValueToRValue &&
+            IsOuter(Load->getSubExpr()));
+  });
 }
 
 class SubsetChecker : public Visitor {
@@ -125,6 +153,9 @@ public:
         }))
       return reject("a tail call that ends addressed variables",
                     F->getLocation());
+    if (F->doesThisDeclarationHaveABody() && breaksPurity(*F))
+      return reject("a pure or const function that may have effects",
+                    F->getLocation());
     // Verifiers give the condition of a statement no scope of its own.
     for (const Decl *D : F->decls())
       if (const auto *Tag = dyn_cast<TagDecl>(D);
@@ -161,6 +192,12 @@ public:
         !isListed(F->getName().rsplit('_').second,
                   " dmb dsb isb lfence mfence nop pause sfence wfe wfi "))
       return reject("the intrinsic '" + F->getName() + "'", E->getLocation());
+    if (F && !hasOwnBody(*F)) {
+      Jumps |= has(*F, Trait::JumpsBack);
+      Sorts |= has(*F, Trait::CallsComparator);
+    }
+    if (Jumps && Sorts)
+      return reject("a jump that may leave a comparator", E->getLocation());
     if (F && F->isMultiVersion())
       return reject("a function with several versions", E->getLocation());
     if (F && isAlias(*F) && isNamed(F->getName()))
@@ -184,9 +221,10 @@ private:
     const StringRef Name = V.getName();
     return compat::startsWith(Name, "__start_") ||
            compat::startsWith(Name, "__stop_") ||
+           isListed(Name, " daylight timezone ") ||
            (Name[0] == '_' && V.hasDefinition() && !isModelCode(V) &&
-            isListed(Name, " curbrk daylight environ progname progname_full "
-                           "signgam timezone tzname "));
+            isListed(Name,
+                     " curbrk environ progname progname_full signgam tzname "));
   }
 
   /// Returns true if evaluating the variably modified type \p T has side
@@ -214,6 +252,14 @@ private:
     const auto HasEffect = [&](const Expr *Operand) {
       return Operand->HasSideEffects(Context);
     };
+    if (const Expr *Target = assignedOrAddressedBy(&E))
+      if (const VarDecl *V = namedVariable(Target);
+          V && V->isExternallyVisible() &&
+          isListed(V->getName(),
+                   " environ program_invocation_name "
+                   "program_invocation_short_name stderr stdin stdout ") &&
+          V->getType()->isPointerType())
+        return "a change of a pointer that the C library uses";
     if (const auto *Cast = dyn_cast<CStyleCastExpr>(&E))
       return Cast->getCastKind() == CK_ToUnion ? "a cast to a union"
              : hasEffectInSize(Cast->getTypeAsWritten())
@@ -315,6 +361,7 @@ private:
   ASTContext &Context;
   llvm::DenseSet<QualType> Types;
   llvm::DenseSet<const Decl *> Declared, Named;
+  bool Jumps = false, Sorts = false;
   bool HasTailCall = false; ///< In the current function.
 };
 

@@ -150,15 +150,24 @@ LocatedReason UncheckedCalls::findOverlappingCopy() const {
   return "";
 }
 
-/// Returns true if the pointer \p E is null, a literal, a standard stream or the address of a variable.
-static bool isEvidentPointer(const Expr *E, ASTContext &Context) {
+/// Returns true if \p E is a valid argument for \p P because it is null, a literal, a standard stream or the address of a variable.
+static bool isEvidentPointer(const Expr *E, const ParmVarDecl &P,
+                             ASTContext &Context) {
+  const QualType To = P.getType()->getPointeeType();
   E = E->IgnoreParenCasts();
   if (const auto *Address = dyn_cast<UnaryOperator>(E);
       Address && Address->getOpcode() == UO_AddrOf)
-    return variableOf(Address->getSubExpr());
+    return variableOf(Address->getSubExpr()) && !To->isCharType();
+  if (E->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent))
+    return (Context.getFILEType().isNull() ||
+            !Context.hasSameUnqualifiedType(To, Context.getFILEType())) &&
+           llvm::none_of(cast<FunctionDecl>(P.getDeclContext())
+                             ->specific_attrs<NonNullAttr>(),
+                         [&](const NonNullAttr *A) {
+                           return A->isNonNull(P.getFunctionScopeIndex());
+                         });
   const VarDecl *V = namedVariable(E);
   return isa<clang::StringLiteral>(E) ||
-         E->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent) ||
          (V &&
           llvm::is_contained(
               std::initializer_list<StringRef>{"stdin", "stdout", "stderr"},
@@ -176,7 +185,7 @@ LocatedReason UncheckedCalls::findIgnoredPointer() const {
          llvm::zip(Model->parameters(), Call->arguments()))
       if (P->getType()->isObjectPointerType() &&
           !Context.hasSameUnqualifiedType(P->getType(), Context.VoidPtrTy) &&
-          !P->isReferenced() && !isEvidentPointer(Argument, Context))
+          !P->isReferenced() && !isEvidentPointer(Argument, *P, Context))
         return at(Argument, "the model of '" + Model->getName() +
                                 "' does not check this argument");
   }
@@ -241,10 +250,6 @@ LocatedReason UncheckedCalls::findUncheckedAttribute() const {
          has(*F, Trait::ReturnsAbsoluteValue)))
       return LocatedReason("the compiler may use its own '" + F->getName() +
                                "' instead of this definition",
-                           F->getLocation(), Context);
-    if (F->hasAttr<AssumeAlignedAttr>() && !F->getBuiltinID())
-      return LocatedReason("the alignment that '" + F->getName() +
-                               "' promises is not checked",
                            F->getLocation(), Context);
     if (F->isNoReturn() &&
         llvm::any_of(CFA::build(*F, Context)->Edges, Returns))

@@ -70,6 +70,10 @@ bool TypeConfusion::contains(const Type *T) const {
 }
 
 void TypeConfusion::convert(const Expr *E, const Type *A, const Type *B) {
+  // A type without a prototype is compatible with types that differ from each other.
+  if (A && B && (A->isFunctionNoProtoType() != B->isFunctionNoProtoType()) &&
+      areCompatible(A, B))
+    (A->isFunctionNoProtoType() ? A : B) = nullptr;
   if (A && B) {
     if (!areCompatible(A, B) && (contains(A) || contains(B)))
       Direct = E;
@@ -179,7 +183,13 @@ const Expr *findFunctionConversion(ASTContext &Context) {
 
 LocatedReason findUnsafeConversion(ASTContext &Context) {
   if (const Expr *E = findConfusion(
-          Context, [](const Type *T) { return T->isBooleanType(); },
+          Context,
+          [](const Type *T) {
+            const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl());
+            return Enum && Enum->isFixed()
+                       ? Enum->getIntegerType()->isBooleanType()
+                       : T->isBooleanType();
+          },
           /*NeedsIndirectCall=*/false))
     return LocatedReason("a _Bool may be written through another type",
                          E->getExprLoc(), Context);

@@ -145,7 +145,7 @@ static int send(int number) {
   /* This name makes the verdict state the assumption that the program starts with no signal
    * ignored or blocked. */
   enum { __model_ignores_no_signal };
-  if (number < 0 || number > last_signal) {
+  if (number < 0 || number > last_signal || number == 32 || number == 33) {
     errno = EINVAL;
     return -1;
   }

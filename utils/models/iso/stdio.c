@@ -314,6 +314,7 @@ static FILE *open_again(const char *path, const char *mode, FILE *f) {
   const _Bool has_number = s->has_number;
   *s = (struct stream){0};
   if (__VERIFIER_nondet_bool()) {
+    __model_has_gaps = 1;
     __model_fail(0);
     return 0;
   }
@@ -674,6 +675,9 @@ static int buffer_at(FILE *f, char *to, size_t size) {
 #ifndef __MODEL_BUFFERS_STAY /* exit() flushes each open stream, which no model shows. */
   BEYOND(to && (((struct stream *)f)->is_output || f == stdout || f == stderr),
          the_lifetime_of_this_stream_buffer);
+#endif
+#ifdef __MODEL_SHARES_BUFFERS /* Each operation on the stream writes it. */
+  BEYOND(to, other_uses_of_a_stream_buffer);
 #endif
   if (to)
     __model_uses(to, size);

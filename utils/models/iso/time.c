@@ -76,6 +76,8 @@ enum { day = 86400, max_west = 25 * 3600 - 1, max_east = 26 * 3600 - 1 };
 #define ANY_ZONE() in_zone(__model_within(-max_west, max_east))
 
 static void add_zone(long east, struct tm *to) {
+  /* This name makes the verdict state the assumption about zone files. */
+  enum { __model_plain_zones };
   MAY_SET_ERRNO(); /* glibc looks for a file that describes the zone. */
   to->tm_isdst = (int)__model_within(-1, 1);
 #ifdef __USE_MISC
@@ -91,6 +93,7 @@ static void add_zone(long east, struct tm *to) {
 /* Writes an arbitrary date in YEAR. Fails if the year does not fit in an int. */
 static struct tm *date_in(long long year, struct tm *to) {
   if (year != (int)year || __VERIFIER_nondet_bool()) {
+    __model_bytes(to, 9 * sizeof(int)); /* glibc fails after it has written some numbers */
     __model_fail(0);
     return 0;
   }

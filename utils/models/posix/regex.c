@@ -15,7 +15,7 @@ REAL(regexec)
 REAL(regerror)
 REAL(regfree)
 REAL(fnmatch)
-static int failed(int least) { return (int)__model_within(least, 17); }
+static int failed(int least) { return (int)__model_within(least, 16); }
 static int compile(regex_t *to) {
   __model_bytes(to, sizeof *to);
   to->re_nsub = (size_t)__model_natural();
@@ -70,6 +70,7 @@ static size_t print(char *to, size_t size) {
   return (size_t)__model_within(1, 256);
 }
 size_t regerror(int error, const regex_t *__restrict of, char *__restrict to, size_t size) {
+  BEYOND(error < 0 || error > 16, an_invalid_code_for_regerror); /* glibc aborts */
   return COMPUTED(regerror, (error, of, to, size), print(to, size));
 }
 void regfree(regex_t *r) {

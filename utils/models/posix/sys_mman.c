@@ -30,6 +30,8 @@ static void *mapped(size_t size, int flags) {
 static void unmap(void *at, size_t size) {
   struct mapping *m = mappings, *its = 0;
   EIGHT_TIMES(if ((size_t)at - (size_t)m->at < m->size) its = m; m++;)
+  BEYOND(its ? size > its->size - ((size_t)at - (size_t)its->at) : at && mapping_count <= 8,
+         unmapping_other_memory);
 #ifdef __MODEL_RUNS
   if (!its || its->at != at || WHOLE_PAGES(size) < its->size)
     return;
