@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "analysis/effects/AddressDependence.h"
+#include "analysis/effects/LoopModSet.h"
 #include "frontend/Job.h"
 #include "passes/Lower.h"
 #include "passes/induction/LoopAbstraction.h"
@@ -9,6 +10,8 @@
 #include "reduce/Invariants.h"
 #include "reduce/Reduce.h"
 #include "support/LargePages.h"
+#include "support/Library.h"
+#include "support/Types.h"
 #include "support/source/Prologue.h"
 #include "llvm/Support/BuryPointer.h"
 
@@ -48,6 +51,17 @@ bool Job::printAbstraction() {
     enforceEvalOrder(Unit);
     if (findAddressDependence(*Context))
       Print.Epilogue.push_back(refusalOf("the value of an address"));
+    // CBMC would skip the call without a word, because of its name.
+    if (const FunctionDecl *F = functionNamed(AnyMemory, *Context);
+        F && !F->hasBody() && F->getNumParams() == 2)
+      Print.Epilogue.push_back(
+          c::statements(
+              "void $0(void *block, $1) $2", AnyMemory,
+              declare(F->getParamDecl(1)->getType(), "size", *Context),
+              StringRef(getProfileInfo(Profile::CBMC).Syntax.NondetMemory)
+                  .split(' ')
+                  .second)
+              .str());
   }
   if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
     for (const Code &Line : pinLayouts(Unit))

@@ -43,6 +43,13 @@ Test negationOf(const Expr *E) {
                  : Test{E->IgnoreParens(), /*IsNegated=*/true};
 }
 
+bool isSameExpression(const Expr &A, const Expr &B, const ASTContext &Context) {
+  llvm::FoldingSetNodeID First, Second;
+  A.Profile(First, Context, /*Canonical=*/true);
+  B.Profile(Second, Context, /*Canonical=*/true);
+  return First == Second;
+}
+
 /// Returns the tests that all hold if \p Whole does.
 SmallVector<Test, 2> partsOf(const Test &Whole) {
   const auto *B = dyn_cast<BinaryOperator>(Whole.E);
@@ -299,8 +306,8 @@ private:
     bool IsPlain = isa_and_nonnull<Expr, DeclStmt, ReturnStmt>(Region);
     forEachIn(Region, [&](const Stmt *S) { Count += Changes(S); });
     IsValid &= sourceOf(Greater, Context) && Count <= unsigned(IsPlain);
-    const auto IsSame = [](const Expr *A, const Expr *B) {
-      return B && Expr::isSameComparisonOperand(A->IgnoreParenImpCasts(), B);
+    const auto IsSame = [&](const Expr *A, const Expr *B) {
+      return B && isSameExpression(*A->IgnoreParenImpCasts(), *B, Context);
     };
     if (IsValid)
       forEachIn(Region, [&](const Stmt *S) {

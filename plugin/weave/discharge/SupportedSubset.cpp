@@ -7,6 +7,7 @@
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Reached.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
@@ -108,6 +109,22 @@ bool breaksPurity(const FunctionDecl &F) {
            (targetOf(S) && IsOuter(targetOf(S))) ||
            (IsConst && Load && Load->getCastKind() == CK_LValueToRValue &&
             IsOuter(Load->getSubExpr()));
+  });
+}
+
+/// Returns true if the comparator \p Argument may write other memory than its own variables.
+/// It would notice the order and the number of its calls, which differ between libraries.
+bool mayCountCalls(const Expr &Argument) {
+  const Expr *Name = Argument.IgnoreParenCasts();
+  const auto *F =
+      declOf<FunctionDecl>(addressedBy(*Name) ? addressedBy(*Name) : Name);
+  return !F || llvm::any_of(reachedFrom(*F), [](const Decl *D) {
+    const auto *Callee = dyn_cast<FunctionDecl>(D);
+    return Callee && hasOwnBody(*Callee) &&
+           anyIn(Callee->getBody(), [](const Stmt *S) {
+             const VarDecl *V = targetOf(S) ? variableOf(targetOf(S)) : nullptr;
+             return targetOf(S) && !(V && V->hasLocalStorage());
+           });
   });
 }
 
@@ -284,6 +301,12 @@ private:
     if (const auto *B = dyn_cast<BinaryOperator>(&E);
         B && B->hasStoredFPFeatures() && B->getType()->isFloatingType())
       return "a floating-point pragma";
+    if (const auto *Call = dyn_cast<CallExpr>(&E);
+        Call && Call->getDirectCallee() && Call->getNumArgs() &&
+        !hasOwnBody(*Call->getDirectCallee()) &&
+        has(*Call->getDirectCallee(), Trait::CallsComparator) &&
+        mayCountCalls(*Call->getArg(Call->getNumArgs() - 1)))
+      return "a comparator that may have effects";
     if (const auto *Next = dyn_cast<VAArgExpr>(&E);
         Next && HasEffect(Next->getSubExpr()))
       return "a side effect in the list of va_arg";
@@ -318,6 +341,10 @@ private:
   bool checkType(QualType T, SourceLocation At) {
     if (!Types.insert(T).second)
       return true;
+#if CLANG_VERSION_MAJOR >= 19
+    if (T->isCountAttributedType())
+      return reject("this attribute 'counted_by'", At);
+#endif
     for (const auto *Alias = T->getAs<TypedefType>(); Alias;
          Alias = Alias->desugar()->getAs<TypedefType>())
       if (!checkAttributes(*Alias->getDecl()))

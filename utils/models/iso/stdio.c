@@ -558,8 +558,9 @@ static long position_or_error(struct stream *s) {
   BEYOND_UNWINDING(s->is_pipe, the_position_of_an_inherited_descriptor);
   if (__VERIFIER_nondet_bool())
     return __model_fail(-1);
-  /* The limit on inputs does not bound what the program writes or skips. */
-  return s->is_output ? AT(KEY(s), __model_within(0, LONG_MAX)) - s->pushback_count : position(s);
+  /* The limit on inputs does not bound what the program writes or skips, also by descriptor. */
+  return s->is_output || s->has_number ? AT(KEY(s), __model_within(0, LONG_MAX)) - s->pushback_count
+                                       : position(s);
 }
 long ftell(FILE *f) { return position_or_error((struct stream *)f); }
 off_t ftello(FILE *f) { return position_or_error((struct stream *)f); }

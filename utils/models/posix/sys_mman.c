@@ -15,6 +15,8 @@ static unsigned mapping_count;
 static void *mapped(size_t size, int flags) {
   BEYOND(flags & MAP_FIXED, mappings_at_a_fixed_address);
   BEYOND(flags & MAP_SHARED, memory_shared_between_processes);
+  /* A file may end before the mapping does, and a write to it shows in the mapping. */
+  BEYOND(!(flags & MAP_ANONYMOUS), mappings_of_files);
   char *new = WHOLE_PAGES(size) && !(flags & MAP_FIXED) && !__VERIFIER_nondet_bool()
                   ? __model_pages(WHOLE_PAGES(size))
                   : 0;
@@ -50,9 +52,10 @@ void *mmap64(void *wish, size_t size, int protection, int flags, int file, __off
 /* Keeps the old contents. Added bytes are arbitrary. */
 void *mremap(void *old, size_t old_size, size_t size, int flags, ...) {
   BEYOND(flags != 1, resizing_a_mapping_in_place);
-  char *new = mapped(size, 0);
+  char *new = mapped(size, MAP_ANONYMOUS);
   if (new == MAP_FAILED)
     return new;
+  __model_bytes(new, WHOLE_PAGES(size));
   for (size_t i = 0; i < old_size && i < size; i++)
     new[i] = ((const char *)old)[i];
   if (flags == 1) /* MREMAP_MAYMOVE is the only flag */
