@@ -350,7 +350,7 @@ int Checker::runQuery(CheckOptions &Options, bool IsFailing, Limits Within,
   StopQuery = false;
   Within.Stop = &StopQuery;
   // Several provers run at once, and must leave a core to the fuzzer.
-  std::atomic<bool> Yield(W.HasBugSearch && !IsFirst);
+  std::atomic<bool> Yield(W.HasBugSearch && !IsFirst && !StopSearch);
   if (Yield)
     Within.Yield = &Yield;
   Held.unlock();
@@ -401,11 +401,10 @@ int Checker::check(ArrayRef<size_t> Indices,
   if (Fuzzer && any_of(Own.Engines, [](const EngineInstance &E) {
         return !E.capabilities().isTester() &&
                E.capabilities().Scheduling != Priority::Early;
-      })) {
+      }))
     Own.Engines.push_back(*Fuzzer);
-    if (!needsBugSearch() && !isAllDone())
-      StopSearch = true;
-  }
+  if (Fuzzer && !needsBugSearch() && !isAllDone())
+    StopSearch = true;
   return repeatQuery(
       Indices, withFailingAllocations(Own), /*IsFailing=*/true,
       std::max(secondsLeft({End}),
