@@ -1,6 +1,7 @@
 // A proof states what it assumes about assembly code, whose outputs are not ignored.
 // REQUIRES: cbmc, x86-64
-// RUN: %check --engine slice --property unreach-call %s -- -DOUT=other | grep 'assuming that assembly code'
+// RUN: %not %check --engine slice --property unreach-call %s -- -DOUT=other | grep 'holds if assembly code'
+// RUN: %check --engine slice --property unreach-call --preconditions any %s -- -DOUT=other | grep 'assuming that assembly code'
 // RUN: %not %check --engine slice --property unreach-call --strict %s -- -DOUT=other | grep -x unknown
 // RUN: %not %check --engine slice --property unreach-call %s -- -DOUT=state | grep -x unknown
 int __VERIFIER_nondet_int(void);

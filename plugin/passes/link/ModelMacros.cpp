@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/ModelMacros.h"
+#include "analysis/effects/NewBlocks.h"
 #include "support/Compat.h"
 #include "support/Formats.h"
 #include "support/Library.h"
+#include "support/ModelCode.h"
 #include "support/Sources.h"
 #include "support/Types.h"
 #include "support/ast/Children.h"
@@ -248,10 +250,35 @@ bool sharesBuffers(ASTContext &Context) {
       return Buffer.isNullPointerConstant(Context,
                                           Expr::NPC_ValueDependentIsNotNull) !=
              Expr::NPCK_NotNull;
-    return V->getType()->isArrayType() &&
-           countIn(Context, [&](const Stmt *S) {
-             return addressedBy(*S) && variableOf(addressedBy(*S)) == V;
-           }) == 1;
+    if (!V->getType()->isArrayType() && !NewBlocks().holdsOne(&Buffer))
+      return false;
+    // Its address may only be lent, freed and tested.
+    llvm::DenseSet<const Expr *> Harmless;
+    const auto Allow = [&](const Expr *E) {
+      Harmless.insert(E->IgnoreParenCasts());
+    };
+    return !countIn(Context, [&](const Stmt *S) {
+      const auto *Call = dyn_cast<CallExpr>(S);
+      if (const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+          F && !hasOwnBody(*F) &&
+          (has(*F, Trait::LendsBuffer) || externalOf(*F) == External::Frees))
+        llvm::for_each(Call->arguments(), Allow);
+      if (const auto *B = dyn_cast<BinaryOperator>(S);
+          B && (B->isLogicalOp() || B->isEqualityOp()))
+        Allow(B->getLHS()), Allow(B->getRHS());
+      else if (B && B->getOpcode() == BO_Assign)
+        Allow(B->getLHS());
+      if (const auto *U = dyn_cast<UnaryOperator>(S);
+          U && U->getOpcode() == UO_LNot)
+        Allow(U->getSubExpr());
+      if (const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(S);
+          Size && !Size->isArgumentType())
+        Allow(Size->getArgumentExpr());
+      if (const Expr *Tested = controllingExpression(S))
+        Allow(Tested);
+      const auto *Use = dyn_cast<DeclRefExpr>(S);
+      return Use && namedVariable(Use) == V && !Harmless.count(Use);
+    });
   };
   return refersToAny(Context, Trait::LendsBuffer) &&
          !isOnlyCalledWith(Context, Trait::LendsBuffer, IsPrivate);
