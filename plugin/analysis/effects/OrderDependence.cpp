@@ -10,6 +10,7 @@
 #include "support/ModelCode.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
+#include "clang/AST/ExprCXX.h"
 
 using namespace clang;
 
@@ -236,20 +237,35 @@ private:
     return Wrappers[F] = Holds;
   }
 
-  /// Returns true if \p S may end the program other than after testing a new block.
+  /// Returns true if \p Test has the value \p Outcome only if a new block is null.
+  bool impliesFailure(const Expr *Test, bool Outcome) {
+    Test = Test->IgnoreParenImpCasts();
+    if (const auto *Not = dyn_cast<UnaryOperator>(Test);
+        Not && Not->getOpcode() == UO_LNot)
+      return impliesFailure(Not->getSubExpr(), !Outcome);
+    const auto *B = dyn_cast<BinaryOperator>(Test);
+    if (B && B->getOpcode() == (Outcome ? BO_LAnd : BO_LOr))
+      return impliesFailure(B->getLHS(), Outcome) ||
+             impliesFailure(B->getRHS(), Outcome);
+    const auto IsNull = [](const Expr *E) {
+      return isa<IntegerLiteral, CXXNullPtrLiteralExpr>(E->IgnoreParenCasts());
+    };
+    if (B && B->isEqualityOp() && IsNull(B->getLHS()) != IsNull(B->getRHS()))
+      return impliesFailure(IsNull(B->getLHS()) ? B->getRHS() : B->getLHS(),
+                            Outcome == (B->getOpcode() == BO_NE));
+    return !Outcome && Test->getType()->isPointerType() &&
+           Blocks.holdsOne(B && B->getOpcode() == BO_Assign ? B->getLHS()
+                                                            : Test);
+  }
+
+  /// Returns true if \p S may end the program although its allocations succeed.
   bool mayRejectValue(const Stmt *S) {
-    if (const auto *If = dyn_cast_or_null<IfStmt>(S);
-        If &&
-        anyIn(If->getCond(),
-              [&](const Stmt *Each) {
-                return isa<DeclRefExpr>(Each) &&
-                       Blocks.holdsOne(cast<Expr>(Each));
-              }) &&
-        !anyIn(If->getCond(), [](const Stmt *Each) {
-          return isa<BinaryOperator>(Each) &&
-                 cast<BinaryOperator>(Each)->getOpcode() == BO_LOr;
-        }))
-      return mayRejectValue(If->getElse());
+    if (const auto *If = dyn_cast_or_null<IfStmt>(S))
+      return mayRejectValue(If->getCond()) ||
+             (!impliesFailure(If->getCond(), true) &&
+              mayRejectValue(If->getThen())) ||
+             (!impliesFailure(If->getCond(), false) &&
+              mayRejectValue(If->getElse()));
     if (const auto *Call = dyn_cast_or_null<CallExpr>(S);
         Call && !endsOnlyWithoutMemory(*Call) &&
         ((Call->getDirectCallee() &&

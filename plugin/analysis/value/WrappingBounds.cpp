@@ -6,6 +6,7 @@
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/ASTContext.h"
+#include "clang/Basic/SourceManager.h"
 
 using namespace clang;
 
@@ -13,8 +14,8 @@ namespace transver {
 namespace {
 
 constexpr unsigned MinBits = 32;
-/// The statements after an early exit that its condition may guard, which keeps the cost linear.
-constexpr size_t MaxGuarded = 16;
+/// The statements and nodes that a condition may guard, which keeps the cost linear.
+constexpr size_t MaxGuarded = 16, MaxGuardedNodes = 1000;
 
 /// What must hold for a loop to continue: E, or its negation.
 struct Test {
@@ -207,7 +208,9 @@ private:
     forEachIn(F.getBody(), [&](const Stmt *S) {
       if (const auto *Label = dyn_cast<LabelStmt>(S))
         Labels[Label->getDecl()] = Tests.size();
-      if (isa<IfStmt>(S))
+      if (const auto *If = dyn_cast<IfStmt>(S);
+          If && (leaves(*If) || If->getElse() ||
+                 containsNode<GotoStmt>(If->getThen())))
         Tests.push_back(S);
       const auto *Jump = dyn_cast<GotoStmt>(S);
       if (isa<IndirectGotoStmt>(S) ||
@@ -227,6 +230,8 @@ private:
         Not && Not->getOpcode() == UO_LNot)
       return findOperand(*Not->getSubExpr());
     const auto *B = dyn_cast<BinaryOperator>(E);
+    if (B && B->getOpcode() == BO_And) // A test of flags.
+      return nullptr;
     if (!B || !(B->isLogicalOp() || B->isComparisonOp()))
       return mayHaveWrapped(E) ? E : nullptr;
     const Expr *Left = findOperand(*B->getLHS());
@@ -242,10 +247,27 @@ private:
         if (isa<Expr>(S))
           Tested.insert(sourceOf(cast<Expr>(S), Context));
       });
+    // `while (n--)` ends by wrapping around.
+    for (const Test &Each : testsOf(Loop))
+      if (const auto *U = dyn_cast<UnaryOperator>(
+              (Each.comparison() ? Each.side(/*Greater=*/true) : Each.E)
+                  ->IgnoreParenImpCasts());
+          U && U->getOpcode() == UO_PostDec && isWide(*U) &&
+          namedVariable(U->getSubExpr()))
+        WrappedAfter.try_emplace(namedVariable(U->getSubExpr()),
+                                 Loop.getEndLoc());
     forEachIn(&Loop, [&](const Stmt *S) {
       if (targetOf(S) && Tested.count(sourceOf(targetOf(S), Context)))
         Steps.insert(S);
     });
+  }
+
+  /// Returns true if \p E names the counter of a finished `while (n--)` that has no new value yet.
+  bool isAfterCountdown(const Expr &E) const {
+    const auto Found = WrappedAfter.find(namedVariable(&E));
+    return Found != WrappedAfter.end() &&
+           Context.getSourceManager().isBeforeInTranslationUnit(Found->second,
+                                                                E.getExprLoc());
   }
 
   /// Parents must be visited before their children.
@@ -258,19 +280,29 @@ private:
     if (const Expr *Target = targetOf(&S);
         Target && sourceOf(Target, Context)) {
       if (const auto *B = dyn_cast<BinaryOperator>(&S);
-          B && B->getOpcode() == BO_Assign)
+          B && B->getOpcode() == BO_Assign) {
         Definitions[sourceOf(Target, Context)].push_back(B->getRHS());
-      else if (!Steps.count(&S))
+        if (isAfterCountdown(*Target))
+          WrappedAfter.erase(sourceOf(Target, Context));
+      } else if (!Steps.count(&S)) {
         Definitions[sourceOf(Target, Context)].push_back(cast<Expr>(&S));
+      }
     }
+    if (const auto *Load = dyn_cast<CastExpr>(&S);
+        Load && isAfterCountdown(*Load->getSubExpr()))
+      ReadsWrapped.insert(Load->getSubExpr()->IgnoreParens());
     for (const VarDecl *V : variablesDeclaredBy(&S))
       if (V->hasInit())
         Definitions[V].push_back(V->getInit());
     if (const auto *List = dyn_cast<InitListExpr>(&S);
-        List && List->getType()->isStructureType())
-      for (const auto [Member, Value] : llvm::zip(
-               List->getType()->getAsRecordDecl()->fields(), List->inits()))
-        Definitions[Member].push_back(Value);
+        List && List->getType()->isStructureType()) {
+      unsigned Next = 0;
+      for (const FieldDecl *Member :
+           List->getType()->getAsRecordDecl()->fields())
+        if ((Member->getIdentifier() || !Member->isBitField()) &&
+            Next < List->getNumInits())
+          Definitions[Member].push_back(List->getInit(Next++));
+    }
     if (const auto *Return = dyn_cast<ReturnStmt>(&S);
         Return && Return->getRetValue())
       Definitions[&In].push_back(Return->getRetValue());
@@ -329,6 +361,11 @@ private:
   /// Finds the differences that \p S guards, as in `a > b ? a - b : 0` or after `if (b > a) return;`.
   void addGuards(const Stmt &S) {
     const auto Guard = [&](const Test &Holds, ArrayRef<const Stmt *> Sequence) {
+      size_t Nodes = 0;
+      Sequence = Sequence.take_while([&](const Stmt *Each) {
+        return !anyIn(Each,
+                      [&](const Stmt *) { return ++Nodes > MaxGuardedNodes; });
+      });
       for (const Test &Part : partsOf(Holds)) {
         bool IsValid = true;
         for (const Stmt *Each : Sequence)
@@ -434,6 +471,9 @@ private:
 
   bool mayHaveWrapped(const Expr *E) {
     E = E->IgnoreParens();
+    if (ReadsWrapped.count(E->IgnoreParenImpCasts()) ||
+        (targetOf(E) && isAfterCountdown(*targetOf(E))))
+      return true;
     if (const auto *U = dyn_cast<UnaryOperator>(E);
         U && U->getOpcode() != UO_Deref) {
       if (!isWide(*U))
@@ -509,15 +549,34 @@ private:
         return Source && (Source == From || Source == To);
       });
     };
-    return Guarded.count(B) || (Definitions.count(To) &&
-                                llvm::all_of(Definitions.lookup(To), Advances));
+    const SmallVector<const Expr *, 2> Ends = Definitions.lookup(To),
+                                       Starts = Definitions.lookup(From);
+    // As for the parameters of `f(text, text + n)`.
+    const auto IsRange = [&](const auto &Pair) {
+      const auto *Sum =
+          dyn_cast<BinaryOperator>(std::get<1>(Pair)->IgnoreParenImpCasts());
+      return Sum && Sum->getOpcode() == BO_Add &&
+             isSameExpression(*Sum->getLHS()->IgnoreParenImpCasts(),
+                              *std::get<0>(Pair)->IgnoreParenImpCasts(),
+                              Context);
+    };
+    // As in `end = start; start++`.
+    const bool Overtakes =
+        llvm::any_of(Starts, [](const Expr *Value) { return targetOf(Value); });
+    return Guarded.count(B) ||
+           (!Ends.empty() && !Overtakes &&
+            (llvm::all_of(Ends, Advances) ||
+             (Ends.size() == Starts.size() &&
+              llvm::all_of(llvm::zip(Starts, Ends), IsRange))));
   }
 
   const ASTContext &Context;
   const KnownValues *Known;
   llvm::DenseMap<const Decl *, SmallVector<const Expr *, 2>> Definitions;
   llvm::DenseMap<const Decl *, bool> Wrapped;
-  llvm::DenseSet<const Stmt *> Steps, InGotoLoop, Guarded;
+  llvm::DenseSet<const Stmt *> Steps, InGotoLoop, Guarded, ReadsWrapped;
+  /// The counters of `while (n--)`, with the end of that loop.
+  llvm::DenseMap<const Decl *, SourceLocation> WrappedAfter;
   llvm::DenseSet<const Decl *> Addressed;
   SmallVector<const Expr *, 8> Enclosing; ///< The tests of the enclosing loops.
 };

@@ -7,6 +7,7 @@
 #include "support/ModelCode.h"
 #include "support/Reached.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/ASTContext.h"
@@ -120,11 +121,11 @@ public:
   bool VisitStmt(Stmt *S) override {
     Found.NoticesOverlap |= isa<AtomicExpr>(S);
     if (const auto *E = dyn_cast<Expr>(S);
-        E && !isInLibraryModel(*E, Context)) {
+        E && !E->getType().isNull() && !isInLibraryModel(*E, Context)) {
       Found.UsesFloats |= E->getType()->isFloatingType();
       if (const Expr *Object = Transient.count(E) ? nullptr : addressedBy(*E))
         KeepsGlobalAddress |=
-            variableOf(Object) && variableOf(Object)->isFileVarDecl();
+            variableOf(Object) && variableOf(Object)->hasGlobalStorage();
     }
     if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(S))
       Found.HasMutableLiteral |=
@@ -265,6 +266,12 @@ private:
     const QualType To = Argument.getType()->getPointeeType();
     if (Callee && !hasOwnBody(*Callee))
       ForLibrary.insert(&Argument);
+    if (Callee && !hasOwnBody(*Callee) &&
+        externalOf(*Callee) == External::Output)
+      forEachIn(&Argument, [&](const Stmt *S) {
+        if (isa<Expr>(S))
+          Transient.insert(cast<Expr>(S));
+      });
     // As memcmp() does.
     if (const QualType Bytes =
             Argument.IgnoreParenCasts()->getType()->getPointeeType();

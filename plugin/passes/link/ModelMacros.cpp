@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/ModelMacros.h"
-#include "analysis/effects/NewBlocks.h"
 #include "support/Compat.h"
 #include "support/Formats.h"
 #include "support/Library.h"
@@ -250,10 +249,18 @@ bool sharesBuffers(ASTContext &Context) {
       return Buffer.isNullPointerConstant(Context,
                                           Expr::NPC_ValueDependentIsNotNull) !=
              Expr::NPCK_NotNull;
-    if (!V->getType()->isArrayType() && !NewBlocks().holdsOne(&Buffer))
+    const auto IsOnlyPointer = [](const Expr *Value) {
+      const auto *Call = dyn_cast<CallExpr>(Value->IgnoreParenCasts());
+      return Call ? Call->getDirectCallee() &&
+                        externalOf(*Call->getDirectCallee()) ==
+                            External::Allocates
+                  : isa<IntegerLiteral>(Value->IgnoreParenCasts());
+    };
+    if (!V->getType()->isArrayType() &&
+        (isa<ParmVarDecl>(V) || (V->hasInit() && !IsOnlyPointer(V->getInit()))))
       return false;
     // Its address may only be lent, freed and tested.
-    llvm::DenseSet<const Expr *> Harmless;
+    llvm::DenseSet<const Expr *> Harmless, Copied;
     const auto Allow = [&](const Expr *E) {
       Harmless.insert(E->IgnoreParenCasts());
     };
@@ -266,8 +273,14 @@ bool sharesBuffers(ASTContext &Context) {
       if (const auto *B = dyn_cast<BinaryOperator>(S);
           B && (B->isLogicalOp() || B->isEqualityOp()))
         Allow(B->getLHS()), Allow(B->getRHS());
-      else if (B && B->getOpcode() == BO_Assign)
+      else if (B && B->getOpcode() == BO_Assign && IsOnlyPointer(B->getRHS()) &&
+               !Copied.count(B))
         Allow(B->getLHS());
+      else if (B && B->getOpcode() == BO_Assign)
+        Copied.insert(B->getRHS()->IgnoreParenCasts());
+      for (const VarDecl *Other : variablesDeclaredBy(S))
+        if (Other->hasInit())
+          Copied.insert(Other->getInit()->IgnoreParenCasts());
       if (const auto *U = dyn_cast<UnaryOperator>(S);
           U && U->getOpcode() == UO_LNot)
         Allow(U->getSubExpr());

@@ -7,11 +7,12 @@
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "support/Reached.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
+#include "weave/discharge/DestroyedLocks.h"
+#include "weave/discharge/Purity.h"
 #include "clang/AST/TypeOrdering.h"
 #include "clang/Basic/Builtins.h"
 
@@ -82,50 +83,6 @@ bool mayEscapeWhileInitialized(const VarDecl &V) {
          anyIn(V.getInit(), [&](const Stmt *S) {
            return addressedBy(*S) && variableOf(addressedBy(*S)) == &V;
          });
-}
-
-/// Returns true if \p F may do more than its attribute says. A compiler drops or merges its calls.
-bool breaksPurity(const FunctionDecl &F) {
-  const bool IsConst = F.hasAttr<ConstAttr>();
-  if ((!IsConst && !F.hasAttr<PureAttr>()) ||
-      F.getASTContext().getSourceManager().isInSystemHeader(F.getLocation()))
-    return false;
-  const auto IsOuter = [](const Expr *Object) {
-    const VarDecl *V = variableOf(Object);
-    return !V || (V->hasGlobalStorage() &&
-                  !V->getType().isConstant(V->getASTContext()));
-  };
-  return anyIn(F.getBody(), [&](const Stmt *S) {
-    if (const auto *Call = dyn_cast<CallExpr>(S)) {
-      const FunctionDecl *Callee = Call->getDirectCallee();
-      return !Callee || !(Callee->hasAttr<ConstAttr>() ||
-                          (!IsConst && Callee->hasAttr<PureAttr>()) ||
-                          (!hasOwnBody(*Callee) &&
-                           (externalOf(*Callee) == External::Pure ||
-                            Callee->isNoReturn())));
-    }
-    const auto *Load = dyn_cast<CastExpr>(S);
-    return isa<AtomicExpr, AsmStmt>(S) ||
-           (targetOf(S) && IsOuter(targetOf(S))) ||
-           (IsConst && Load && Load->getCastKind() == CK_LValueToRValue &&
-            IsOuter(Load->getSubExpr()));
-  });
-}
-
-/// Returns true if the comparator \p Argument may write other memory than its own variables.
-/// It would notice the order and the number of its calls, which differ between libraries.
-bool mayCountCalls(const Expr &Argument) {
-  const Expr *Name = Argument.IgnoreParenCasts();
-  const auto *F =
-      declOf<FunctionDecl>(addressedBy(*Name) ? addressedBy(*Name) : Name);
-  return !F || llvm::any_of(reachedFrom(*F), [](const Decl *D) {
-    const auto *Callee = dyn_cast<FunctionDecl>(D);
-    return Callee && hasOwnBody(*Callee) &&
-           anyIn(Callee->getBody(), [](const Stmt *S) {
-             const VarDecl *V = targetOf(S) ? variableOf(targetOf(S)) : nullptr;
-             return targetOf(S) && !(V && V->hasLocalStorage());
-           });
-  });
 }
 
 class SubsetChecker : public Visitor {
@@ -305,7 +262,7 @@ private:
         Call && Call->getDirectCallee() && Call->getNumArgs() &&
         !hasOwnBody(*Call->getDirectCallee()) &&
         has(*Call->getDirectCallee(), Trait::CallsComparator) &&
-        mayCountCalls(*Call->getArg(Call->getNumArgs() - 1)))
+        mayCountCalls(*Call->getArg(Call->getNumArgs() - 1), Context))
       return "a comparator that may have effects";
     if (const auto *Next = dyn_cast<VAArgExpr>(&E);
         Next && HasEffect(Next->getSubExpr()))
@@ -388,6 +345,7 @@ private:
   ASTContext &Context;
   llvm::DenseSet<QualType> Types;
   llvm::DenseSet<const Decl *> Declared, Named;
+
   bool Jumps = false, Sorts = false;
   bool HasTailCall = false; ///< In the current function.
 };
@@ -395,6 +353,9 @@ private:
 } // namespace
 
 LocatedReason findUnsupportedConstruct(ASTContext &Context) {
+  if (const CallExpr *Call = findThreadAfterDestruction(Context))
+    return {"no prover supports a thread that starts after a lock is destroyed",
+            Call->getExprLoc(), Context};
   SubsetChecker Checker(Context);
   for (Decl *D : findReachableDecls(Context)) {
     const auto *V = dyn_cast<VarDecl>(D);

@@ -3,7 +3,8 @@
 //
 // A result `holds if A; and if B` is a proof once the user has accepted each of its
 // clauses. The rule `assume CLAUSE` in `.transver` accepts one by its printed text,
-// and so does a comment `// transver: assume CLAUSE`, for its own file.
+// and so does a comment `// transver: assume CLAUSE`, for the functions
+// and the programs of its file.
 // Nothing checks the clause, so the proof still lists it among its assumptions.
 //
 //===----------------------------------------------------------------------===//
