@@ -4,6 +4,7 @@
 #include "weave/discharge/DestroyedLocks.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "llvm/ADT/SmallPtrSet.h"

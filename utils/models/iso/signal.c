@@ -134,7 +134,8 @@ int sigaction(int number, const struct sigaction *__restrict next,
   return 0;
 }
 
-/* A signal that a fault would cause too ends the process as a crash. Properties observe only some. */
+/* A signal that a fault would cause too ends the process as a crash. Properties observe only some.
+ */
 static void may_crash(_Bool is_to_itself, int number) {
   BEYOND(is_to_itself &&
              (number == SIGABRT || number == SIGSEGV || number == SIGBUS || number == SIGILL ||
