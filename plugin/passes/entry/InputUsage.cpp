@@ -268,10 +268,9 @@ private:
       ForLibrary.insert(&Argument);
     if (Callee && !hasOwnBody(*Callee) &&
         externalOf(*Callee) == External::Output)
-      forEachIn(&Argument, [&](const Stmt *S) {
-        if (isa<Expr>(S))
-          Transient.insert(cast<Expr>(S));
-      });
+      for (const auto *Cast = dyn_cast<CastExpr>(&Argument); Cast;
+           Cast = dyn_cast<CastExpr>(Cast->getSubExpr()))
+        Transient.insert(Cast);
     // As memcmp() does.
     if (const QualType Bytes =
             Argument.IgnoreParenCasts()->getType()->getPointeeType();
