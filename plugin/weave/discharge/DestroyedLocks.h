@@ -1,13 +1,13 @@
 //===- DestroyedLocks.h - Threads that outlive a lock -----------*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// Acquiring a destroyed mutex fails and excludes nobody, but the provers take it for
-// a lock. The lock sets notice a destruction beside a running thread. This finds one
-// before a thread starts.
+// pthread_mutex_lock() fails on a destroyed mutex and gives no mutual exclusion, but
+// the provers model it as succeeding. The lock-set analysis detects a destruction
+// that is concurrent with a thread. This analysis detects one before a thread starts.
 //
-// It follows the statements in their textual order, with a summary for each callee.
-// A lock is identified by its variable or member. One that is named through a pointer
-// may be any. Calls through pointers and backward jumps are not followed.
+// It visits the statements in textual order, with a summary for each callee. A lock
+// is identified by its variable or member; a lock behind a pointer may alias any
+// other. Indirect calls and backward jumps are not tracked, so it may miss a case.
 //
 //===----------------------------------------------------------------------===//
 
