@@ -22,13 +22,23 @@ static bool isOuter(const Expr *Object) {
            : !isa_and_nonnull<StringLiteral>(rootOf(Object).Object);
 }
 
+/// Returns true if a callee may write through \p Argument to an object that outlives its caller.
+static bool mayBeWritten(const Expr *Argument) {
+  const QualType To = Argument->getType()->getPointeeType();
+  const Expr *Value = Argument->IgnoreParenCasts(),
+             *Object = addressedBy(*Value);
+  return !To.isNull() && !To.isConstQualified() &&
+         !isa<IntegerLiteral>(Value) && (!Object || isOuter(Object));
+}
+
 static bool isEffect(const Stmt &S, bool MayRead) {
   if (const auto *Call = dyn_cast<CallExpr>(&S)) {
     const FunctionDecl *F = Call->getDirectCallee();
     return !F ||
            !(hasOwnBody(*F) || F->isNoReturn() || F->hasAttr<ConstAttr>() ||
              F->hasAttr<PureAttr>() || externalOf(*F) == External::Pure ||
-             has(*F, Trait::Stateless));
+             (has(*F, Trait::Stateless) &&
+              llvm::none_of(Call->arguments(), mayBeWritten)));
   }
   const auto *Load = dyn_cast<CastExpr>(&S);
   return isa<AtomicExpr, AsmStmt>(S) ||
