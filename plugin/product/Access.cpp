@@ -3,8 +3,13 @@
 
 #include "product/Access.h"
 #include "product/Nodes.h"
+#include "support/ModelCode.h"
+#include "support/PerUnit.h"
+#include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
+#include "clang/Basic/SourceManager.h"
+#include "llvm/ADT/DenseSet.h"
 
 using namespace clang;
 
@@ -76,11 +81,90 @@ bool isTrailing(const Expr *Array) {
   return Field && isTrailing(*Field);
 }
 
-bool isTrailing(const FieldDecl &Array) {
-  const RecordDecl *Parent = Array.getParent();
+namespace {
+
+bool isLast(const FieldDecl &Member) {
+  const RecordDecl *Parent = Member.getParent();
   return Parent->isUnion() ||
-         Array.getFieldIndex() + 1 ==
+         Member.getFieldIndex() + 1 ==
              std::distance(Parent->field_begin(), Parent->field_end());
+}
+
+/// The structs that a program may allocate with room after their last member.
+class ExtendedRecords {
+public:
+  explicit ExtendedRecords(ASTContext &Context) {
+    const FunctionDecl *Main = functionNamed("main", Context);
+    // Other code, or the conventions of a verification task, may extend any.
+    HasAll =
+        !Main || !Main->hasBody() || isHarnessMain(*Main) ||
+        llvm::any_of(fileScopeDecls<FunctionDecl>(Context),
+                     [&](const FunctionDecl *F) {
+                       return F->isReferenced() && !hasOwnBody(*F) &&
+                              !F->getBuiltinID() &&
+                              (isGeneratedStub(*F) ||
+                               !Context.getSourceManager().isInSystemHeader(
+                                   F->getCanonicalDecl()->getLocation()));
+                     });
+    if (!HasAll)
+      forEachVisited(Context.getTranslationUnitDecl(),
+                     [&](const Stmt *S) { visit(*S); });
+  }
+  bool contains(const RecordDecl &R) const {
+    return HasAll || Records.count(&R);
+  }
+
+private:
+  static const RecordDecl *measuredBy(const Stmt *S) {
+    const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(S);
+    return Size ? Size->getTypeOfArgument()->getAsRecordDecl() : nullptr;
+  }
+
+  /// A struct at the end of another is extended with it.
+  void add(const RecordDecl *R) {
+    if (!R || !Records.insert(R).second)
+      return;
+    for (const FieldDecl *Member : R->fields())
+      if (isLast(*Member))
+        add(Member->getType()->getAsRecordDecl());
+  }
+
+  void visit(const Stmt &S) {
+    if (const auto *Offset = dyn_cast<OffsetOfExpr>(&S))
+      add(Offset->getTypeSourceInfo()->getType()->getAsRecordDecl());
+    if (const auto *B = dyn_cast<BinaryOperator>(&S);
+        B && (plainOpcode(*B) == BO_Add || plainOpcode(*B) == BO_Sub))
+      for (const Expr *Operand : {B->getLHS(), B->getRHS()})
+        add(measuredBy(Operand->IgnoreParenCasts()));
+    const auto *Cast = dyn_cast<CastExpr>(&S);
+    if (!Cast || Cast->getCastKind() != CK_BitCast ||
+        !Cast->getType()->isPointerType())
+      return;
+    const RecordDecl *R = Cast->getType()->getPointeeType()->getAsRecordDecl();
+    const Expr *From = Cast->IgnoreParenCasts();
+    if (isa<CallExpr>(From)
+            ? !anyIn(From,
+                     [&](const Stmt *Each) { return measuredBy(Each) == R; })
+            : !From->getType()->isVoidPointerType() &&
+                  !isa<IntegerLiteral>(From))
+      add(R);
+  }
+
+  bool HasAll = false;
+  llvm::DenseSet<const RecordDecl *> Records;
+};
+
+} // namespace
+
+bool isTrailing(const FieldDecl &Array) {
+  if (!isLast(Array))
+    return false;
+  const ASTContext &Context = Array.getASTContext();
+  const ConstantArrayType *Type =
+      Context.getAsConstantArrayType(Array.getType());
+  return !Type || Type->getSize().ule(1) || Array.getParent()->isUnion() ||
+         Context.getSourceManager().isInSystemHeader(Array.getLocation()) ||
+         perUnit<ExtendedRecords>(Context).contains(*Array.getParent());
 }
 
 } // namespace transver

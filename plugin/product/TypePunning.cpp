@@ -32,6 +32,12 @@ const FunctionDecl *ownCallee(const CallExpr &Call) {
   return F && hasOwnBody(*F) ? F->getDefinition() : nullptr;
 }
 
+QualType pointeeAsWritten(const Expr *Pointer) {
+  return {
+      Pointer->IgnoreParenCasts()->getType()->getPointeeOrArrayElementType(),
+      0};
+}
+
 bool pointsToPointer(const Expr *E, const ASTContext &Context) {
   const QualType Target = E->getType()->getPointeeType();
   return !Target.isNull() && holdsPointer(Target, Context);
@@ -92,6 +98,8 @@ private:
   void cast(const CastExpr &Cast) {
     if (Cast.getCastKind() == CK_LValueToRValue)
       return read(Cast.getSubExpr());
+    IsPunned = Cast.getCastKind() == CK_IntegralToPointer &&
+               !Cast.getSubExpr()->isEvaluatable(Context);
     if (Cast.getCastKind() == CK_BitCast) {
       IsPunned = pointsToPointer(Cast.getSubExpr(), Context);
       // Assume that a `void *` of unknown origin is cast back to its original
@@ -200,6 +208,13 @@ struct AddressFlow : Visitor {
     if (F && Call->getNumArgs() > 1 && has(*F, Trait::WritesBytes) &&
         !writesWholeRecord(*Call))
       Written.push_back(Call->getArg(0));
+    // An address that is copied as bytes may change its type.
+    if (F && Call->getNumArgs() > 2 && has(*F, Trait::WritesBytes) &&
+        Call->getArg(1)->getType()->isPointerType())
+      if (const QualType To = pointeeAsWritten(Call->getArg(0)),
+          From = pointeeAsWritten(Call->getArg(1));
+          To->isPointerType() && !Context.hasSameUnqualifiedType(To, From))
+        First.push_back(holderForType(To));
     return true;
   }
 

@@ -87,6 +87,9 @@ constexpr ModelAssumption DisjointArguments = {
     "__model_disjoint_arguments", "disjoint-arguments",
     "no pointer that it is given points into another object that it uses",
     ModelAssumption::Program};
+constexpr ModelAssumption LiveGlobals = {
+    "__model_live_globals", "live-globals",
+    "no global pointer that it uses has been freed", ModelAssumption::Program};
 constexpr ModelAssumption SharedBlocks = {
     "__model_shared_blocks", "shared-blocks",
     "no pointer that it overwrites or frees is the last one to a block",
@@ -112,6 +115,7 @@ constexpr ModelAssumption ModelAssumptions[] = {
     BoundedArguments,
     DefaultRounding,
     DisjointArguments,
+    LiveGlobals,
     SharedBlocks,
     {"", "plain-rounding",
      "for floating-point operations that are each rounded to their type"},
@@ -139,6 +143,7 @@ constexpr char BareMetal[] =
     "assuming that volatile accesses to numeric addresses are valid accesses "
     "to devices, and that devices and interrupt handlers change only volatile "
     "objects";
+constexpr char BuiltByClang[] = "for a build with Clang";
 constexpr char CompleteAnswer[] =
     "assuming that the engine's answer covers all executions";
 constexpr char WrapAround[] =

@@ -11,6 +11,7 @@
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/ExprCXX.h"
+#include "clang/Basic/SourceManager.h"
 
 using namespace clang;
 
@@ -26,12 +27,17 @@ struct Footprint {
   llvm::SmallPtrSet<const FunctionDecl *, 2> Stateful;
 
   bool ReadsErrno = false, SetsErrno = false;
-  bool MayEnd = false;  ///< It may end the program.
-  bool MayFail = false; ///< It has an operation that may be undefined.
+  bool Synchronizes =
+      false;             ///< It may lock, unlock, or start or join a thread.
+  bool MayShare = false; ///< It accesses more than local variables.
+  bool MayEnd = false;   ///< It may end the program.
+  bool MayFail = false;  ///< It has an operation that may be undefined.
 
   void join(const Footprint &Other) {
     ReadsErrno |= Other.ReadsErrno;
     SetsErrno |= Other.SetsErrno;
+    Synchronizes |= Other.Synchronizes;
+    MayShare |= Other.MayShare;
     MayEnd |= Other.MayEnd;
     MayFail |= Other.MayFail;
     for (const auto &[Member, Objects] : Other.Reads)
@@ -50,6 +56,13 @@ bool areDisjoint(const FieldDecl *A, const FieldDecl *B) {
 const FieldDecl *innermostMember(const Expr *LValue) {
   const Selection Part = selectionOf(LValue);
   return Part.Field || !Part.Whole ? Part.Field : innermostMember(Part.Whole);
+}
+
+bool mayBeShared(const Expr *Object) {
+  const VarDecl *V = variableOf(Object);
+  return !V || (V->hasGlobalStorage() && !V->getType().isConstQualified() &&
+                !V->getASTContext().getSourceManager().isInSystemHeader(
+                    V->getLocation()));
 }
 
 bool hasUnsequencedOperands(const Stmt &S) {
@@ -145,6 +158,7 @@ private:
                    OnlyReads || Target.isConstQualified() ? To.Reads
                                                           : To.Writes);
     }
+    To.Synchronizes |= has(F, Trait::OrdersThreads);
     To.MayEnd |= has(F, Trait::Exits);
     To.MayFail |= F.isNoReturn() && !has(F, Trait::Exits);
     To.SetsErrno |=
@@ -177,9 +191,11 @@ private:
           !ForCaller && From && From->getDirectCallee() &&
           has(*From->getDirectCallee(), Trait::ReturnsErrnoAddress);
       To.MayFail |= isIndirect(Operand);
+      To.MayShare |= mayBeShared(Operand);
       addPlace(Operand, ForCaller, To.Reads);
     } else if (const Expr *Target = targetOf(&S)) {
       To.MayFail |= isIndirect(Target);
+      To.MayShare |= mayBeShared(Target);
       addPlace(Target, ForCaller, To.Writes);
     } else if (const auto *Next = dyn_cast<VAArgExpr>(&S)) {
       addTargets(Next->getSubExpr(), ForCaller, To.Writes);
@@ -221,9 +237,9 @@ private:
   }
 
   /// Returns true if \p A may exit for just the values for which \p B fails, as in
-  /// `f(checked(n), 100 / n)`.
+  /// `f(checked(n), 100 / n)`, or may take the lock that \p B needs.
   static bool mayGuard(const Footprint &A, const Footprint &B) {
-    return A.MayEnd && B.MayFail;
+    return (A.MayEnd && B.MayFail) || (A.Synchronizes && B.MayShare);
   }
 
   /// Returns true if \p Call is of a wrapper of the allocator that rejects no value.

@@ -11,7 +11,8 @@
 // that it allocates do not count for its callers.
 //
 // It also matters if one operand reads errno and another may set it, or if one may
-// exit, other than for lack of memory, and another may fail.
+// exit, other than for lack of memory, and another may fail,
+// or if one synchronizes with threads and another accesses shared memory.
 //
 // The result over-approximates, except for the order of input and of output.
 // EvalOrderHazards.h serves another purpose: it makes a

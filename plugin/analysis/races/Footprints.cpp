@@ -187,6 +187,19 @@ bool Footprints::escapes(const Footprint &F) const {
   return F.Objects.empty() || F.Objects.intersects(Escaped);
 }
 
+bool placesStruct(const CastExpr &Cast) {
+  if (Cast.getCastKind() != CK_BitCast || !Cast.getType()->isPointerType() ||
+      !Cast.getType()->getPointeeType()->isRecordType())
+    return false;
+  const Expr *From = Cast.IgnoreParenCasts(), *Object = addressedBy(*From);
+  const auto *Sum = dyn_cast<BinaryOperator>(From);
+  // A subtraction, as in container_of(), returns to a struct that is there.
+  return (Sum && Sum->getOpcode() == BO_Add) ||
+         (Object && selectionOf(Object).Index) ||
+         (!Object && From->getType()->isPointerType() &&
+          From->getType()->getPointeeType()->isArithmeticType() && !Sum);
+}
+
 static bool areDifferentMembers(const Footprint &A, const Footprint &B) {
   for (const FieldDecl *One : A.Members) {
     if (One->getParent()->isUnion())

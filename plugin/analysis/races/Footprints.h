@@ -75,7 +75,7 @@ public:
   /// Returns true if \p A in one thread may overlap \p B in another.
   bool mayOverlap(const Footprint &A, const Footprint &B) const;
 
-  /// Two structs of one type may overlap partly, as parts of a union.
+  /// Two structs of one type may overlap partly, as parts of a union or by placesStruct().
   bool StructsMayOverlap = false;
 
 private:
@@ -87,6 +87,9 @@ private:
   std::optional<PointsTo> Pointers;
   PointsTo::Objects Escaped;
 };
+
+/// Returns true if \p Cast places a struct at a computed offset among other objects.
+bool placesStruct(const clang::CastExpr &Cast);
 
 } // namespace transver::races
 

@@ -238,14 +238,18 @@ private:
     } else if (const auto *Cast = dyn_cast<CastExpr>(&S)) {
       HidesPointers |= Cast->getCastKind() == CK_IntegralToPointer &&
                        !Cast->getType()->isVoidPointerType() && !isNull(Cast);
+      Memory.StructsMayOverlap |= placesStruct(*Cast);
     } else if (const auto *Name = dyn_cast<DeclRefExpr>(&S)) {
       const Decl *D = Name->getDecl()->getMostRecentDecl();
       const auto *F = dyn_cast<FunctionDecl>(D);
       if (isAlias(*D) || (hasSignificantAsmLabel(*D) &&
                           !(F && F->hasBody() && !hasOwnBody(*F))))
         fail("an alias");
-      if (const IdentifierInfo *Id = Name->getDecl()->getIdentifier();
-          Id && Id->isStr("signgam"))
+      const auto IsSign = [](const Stmt *Each) {
+        const auto *V = declOf<VarDecl>(Each);
+        return V && V->getName() == "signgam";
+      };
+      if (IsSign(Name) || (F && !hasOwnBody(*F) && anyIn(F->getBody(), IsSign)))
         fail("the library writes 'signgam'");
       if (F && !Harmless.count(Name))
         Taken.insert(F);

@@ -3,6 +3,7 @@
 
 #include "analysis/value/WrappingBounds.h"
 #include "analysis/value/SimpleTermination.h"
+#include "support/Library.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/ASTContext.h"
@@ -49,6 +50,28 @@ bool isSameExpression(const Expr &A, const Expr &B, const ASTContext &Context) {
   A.Profile(First, Context, /*Canonical=*/true);
   B.Profile(Second, Context, /*Canonical=*/true);
   return First == Second;
+}
+
+bool isDecrement(const Expr &Step) {
+  const auto *U = dyn_cast<UnaryOperator>(&Step);
+  const auto *B = dyn_cast<BinaryOperator>(&Step);
+  return (U && U->isDecrementOp()) || (B && B->getOpcode() == BO_SubAssign);
+}
+
+/// Returns true if the bytes of \p Object may be those of a signed number, through a union or a cast.
+bool mayAliasSigned(const Expr &Object) {
+  const Selection Part = selectionOf(&Object);
+  if (Part.Field)
+    return Part.Field->getParent()->isUnion() &&
+           llvm::any_of(Part.Field->getParent()->fields(),
+                        [](const FieldDecl *F) {
+                          return F->getType()->isSignedIntegerType();
+                        });
+  const QualType To =
+      Part.Pointer
+          ? Part.Pointer->IgnoreParenCasts()->getType()->getPointeeType()
+          : QualType();
+  return !To.isNull() && To->isSignedIntegerType() && !To->isCharType();
 }
 
 /// Returns the tests that all hold if \p Whole does.
@@ -270,6 +293,21 @@ private:
                                                                 E.getExprLoc());
   }
 
+  /// Records the definition by \p Call, if it copies the bytes of one number to another.
+  void addCopy(const CallExpr &Call) {
+    if (!Call.getDirectCallee() || Call.getNumArgs() < 2 ||
+        !has(*Call.getDirectCallee(), Trait::WritesBytes))
+      return;
+    const Expr *To = addressedBy(*Call.getArg(0)->IgnoreParenCasts()),
+               *From = addressedBy(*Call.getArg(1)->IgnoreParenCasts());
+    const Decl *Target = To && From ? sourceOf(To, Context) : nullptr;
+    if (Target && From->getType()->isSignedIntegerType() &&
+        !From->getType()->isCharType())
+      Wrapped[Target] = true;
+    else if (Target)
+      Definitions[Target].push_back(From);
+  }
+
   /// Parents must be visited before their children.
   void addDefinitions(const Stmt &S, const FunctionDecl &In) {
     if (isa<WhileStmt, DoStmt, ForStmt>(S))
@@ -307,6 +345,8 @@ private:
         Return && Return->getRetValue())
       Definitions[&In].push_back(Return->getRetValue());
     const auto *Call = dyn_cast<CallExpr>(&S);
+    if (Call)
+      addCopy(*Call);
     if (const auto *F = cast_or_null<FunctionDecl>(
             Call ? sourceOf(Call, Context) : nullptr))
       for (const auto [Parameter, Argument] :
@@ -399,6 +439,15 @@ private:
           shrinksQuickly(stepOf(B ? Each.side(/*Greater=*/true) : Each.E, Loop),
                          Context))
         return nullptr;
+      // As in `do n--; while (n);`, whose first step is not tested.
+      if (const Expr *Step =
+              isa<DoStmt>(Loop) && failsAtZero(Each, Context)
+                  ? stepOf(B ? Each.side(/*Greater=*/true) : Each.E, Loop)
+                  : nullptr;
+          Step && isWide(*Step) && isDecrement(*Step) &&
+          mayStartAtZero(*targetOf(Step)) && mayBeZero(targetOf(Step)) &&
+          !anyIn(Each.E, [&](const Stmt *S) { return S == Step; }))
+        return Step;
       if (B && B->isRelationalOp()) {
         if (mayHaveWrapped(Each.side(/*Greater=*/true)))
           Found = Each.side(/*Greater=*/true);
@@ -515,6 +564,8 @@ private:
     if (const auto *Choice = dyn_cast<ConditionalOperator>(E))
       return mayHaveWrapped(Choice->getTrueExpr()) ||
              mayHaveWrapped(Choice->getFalseExpr());
+    if (mayAliasSigned(*E))
+      return true;
     const Decl *V = sourceOf(E, Context);
     if (const auto [Old, IsNew] = Wrapped.try_emplace(V, false); !V || !IsNew)
       return Old->second;

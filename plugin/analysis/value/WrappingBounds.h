@@ -11,8 +11,8 @@
 // Intervals rule these out, and so do a test `a > b` before `a - b` and the condition `i < n` of an enclosing loop
 // for `n - i - 1`.
 //
-// It does not follow a value through a copy of bytes, and takes a pointer that is
-// derived from another to lie after it. The loop prover has its own, relational test
+// Bytes that are read as a number count as input, not as a wrapped value. A pointer that is
+// derived from another and only advanced is taken to lie after it. The loop prover has its own, relational test
 // (engines/loops/analysis/WrapAround.h).
 //
 //===----------------------------------------------------------------------===//

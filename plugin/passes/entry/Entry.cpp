@@ -143,6 +143,8 @@ public:
       Out.markIncomplete("only the initial value of '" +
                          Usage.LibraryVariable->getNameAsString() +
                          "' is checked");
+    if (Usage.UsesFreedGlobal)
+      Out.require(LiveGlobals);
     if (Usage.UsesFloats)
       Out.require(DefaultRounding);
     if (F.isVariadic())

@@ -43,6 +43,8 @@ public:
   }
   bool VisitFunctionDecl(FunctionDecl *F) override {
     HasMain |= F->isMain();
+    if (F->doesThisDeclarationHaveABody())
+      findDangling(*F);
     return true;
   }
   bool VisitVarDecl(VarDecl *V) override {
@@ -50,6 +52,22 @@ public:
       Aliased.insert(Alias->getAliasee());
     return true;
   }
+  /// Collects the globals that a function frees, but does not assign.
+  void findDangling(const FunctionDecl &F) {
+    llvm::SmallPtrSet<const VarDecl *, 2> Freed, Assigned;
+    forEachIn(F.getBody(), [&](const Stmt *S) {
+      if (targetOf(S))
+        Assigned.insert(variableOf(targetOf(S)));
+      if (const auto *Call = dyn_cast<CallExpr>(S);
+          Call && Call->getDirectCallee() && Call->getNumArgs() &&
+          externalOf(*Call->getDirectCallee()) == External::Frees)
+        Freed.insert(variableOf(Call->getArg(0)->IgnoreParenCasts()));
+    });
+    for (const VarDecl *V : Freed)
+      if (V && !Assigned.count(V))
+        Dangling.insert(V->getCanonicalDecl());
+  }
+  llvm::DenseSet<const VarDecl *> Dangling;
   llvm::StringSet<> Aliased;
   llvm::DenseSet<const DeclRefExpr *> Reads;
   llvm::DenseSet<const VarDecl *> Changed;
@@ -356,6 +374,7 @@ InputUsage::InputUsage(ArrayRef<const FunctionDecl *> Functions) {
     if (!IsExported && !Changes.Changed.count(V->getCanonicalDecl()) &&
         !Changes.Aliased.count(V->getName()))
       continue;
+    UsesFreedGlobal |= Changes.Dangling.count(V->getCanonicalDecl());
     if (V->isStaticLocal())
       MutableStaticLocal = V;
     else

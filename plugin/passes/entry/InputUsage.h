@@ -68,6 +68,8 @@ struct InputUsage {
   /// address of a member or a global.
   bool ComparesPointers = false, ComparesAddress = false;
   bool UsesFloats = false;
+  /// True if they use a global pointer that some function frees without resetting it.
+  bool UsesFreedGlobal = false;
   /// A variable of the C library that they use, such as `optind`, or null.
   const clang::VarDecl *LibraryVariable = nullptr;
   /// True if they use a static compound literal that may have been modified.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/link/AllocationFailures.h"
+#include "passes/link/FailureFlow.h"
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ast/Children.h"
@@ -391,11 +392,14 @@ void excuseGivingUp(RewrittenUnit &Unit) {
   PassedValues &Passed = Unit.Program.Passed;
   const bool ExcusesExit = !hasExitHandlers(Context);
   const size_t Before = Passed.size();
-  for (const FunctionDecl *F : definedFunctions(Context))
-    WayOutFinder{Context, Passed, ExcusesExit,
-                 ExcusesExit && F->isMain() && !F->isReferenced() &&
+  for (const FunctionDecl *F : definedFunctions(Context)) {
+    const bool MayBeCaused =
+        ExcusesExit && (!F->isMain() || mayObserveFailure(*F));
+    WayOutFinder{Context, Passed, MayBeCaused,
+                 MayBeCaused && F->isMain() && !F->isReferenced() &&
                      !hasCleanups(*F)}
         .visit(F->getBody(), /*IsAfterNullTest=*/false);
+  }
   if (Passed.size() != Before)
     Unit.addHelper("exit", "ends");
 }

@@ -16,7 +16,7 @@
 //   - exit() or a return from main(), if the status is not zero, or if the nearest
 //     enclosing `if` tests whether a pointer is null.
 //
-// Whether the failure caused the exit is not examined. An exit that exit handlers or
+// An exit from a main that cannot observe the failure is no way out (FailureFlow.h). An exit that exit handlers or
 // cleanup functions follow is left alone, because their faults would be lost.
 //
 // Where allocations are otherwise assumed to succeed, one may still fail: code that

@@ -120,8 +120,11 @@ private:
       Discarded.insert(U->getSubExpr()->IgnoreParenCasts());
     } else if (isa<UnaryOperator, CompoundAssignOperator>(E) && targetOf(E)) {
       addMoved(targetOf(E));
-    } else {
-      consume(selectionOf(E).Pointer);
+    } else if (const Expr *Pointer = selectionOf(E).Pointer;
+               consume(Pointer) &&
+               isa<BinaryOperator>(Pointer->IgnoreParenCasts()) &&
+               !Unmeasured) {
+      Unmeasured = Pointer; // As in `*(p->name + i)`.
     }
   }
 

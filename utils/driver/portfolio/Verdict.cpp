@@ -7,12 +7,19 @@
 #include "driver/project/SameProgram.h"
 #include "driver/support/Limits.h"
 #include "shared/ModelLimits.h"
+#include "shared/TextFile.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace transver {
+
+static bool testsCompiler(const std::string &File) {
+  const auto Text = readTextFile(File);
+  return Text && ((*Text)->getBuffer().contains("__clang") ||
+                  (*Text)->getBuffer().contains("__GNUC"));
+}
 
 void withdrawIfBuildDiffers(const Compilation &Source, PropertyResult &R) {
   if (R.S != IsTrue && R.Reason != UnknownReason::Conditional)
@@ -21,6 +28,11 @@ void withdrawIfBuildDiffers(const Compilation &Source, PropertyResult &R) {
     R.setUnknown(UnknownReason::Undecided,
                  {{At->File, "", At->Line}, 0, At->Text});
     R.NextStep = UseBuildOfClang;
+  } else if (R.S == IsTrue && Source.Build.empty() &&
+             any_of(Source.Files, testsCompiler) &&
+             !is_contained(R.Assumes, assumed::BuiltByClang)) {
+    R.Assumes.push_back(assumed::BuiltByClang);
+    R.Notes.insert(R.Notes.begin(), assumed::BuiltByClang);
   }
 }
 
