@@ -420,6 +420,9 @@ private:
       Guard({If->getCond()->IgnoreParens()}, statementsOf(If->getThen()));
       if (If->getElse())
         Guard(negationOf(If->getCond()), statementsOf(If->getElse()));
+    } else if (isa<WhileStmt, ForStmt>(S) && controllingExpression(&S)) {
+      Guard({controllingExpression(&S)->IgnoreParens()},
+            statementsOf(loopBody(&S)));
     } else if (isa<CompoundStmt>(S)) {
       const SmallVector<const Stmt *, 8> All = statementsOf(&S);
       for (size_t I = 0; I < All.size(); ++I)
