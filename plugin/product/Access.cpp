@@ -3,6 +3,7 @@
 
 #include "product/Access.h"
 #include "product/Nodes.h"
+#include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/PerUnit.h"
 #include "support/Types.h"
@@ -93,7 +94,7 @@ bool isLast(const FieldDecl &Member) {
 /// The structs that a program may allocate with room after their last member.
 class ExtendedRecords {
 public:
-  explicit ExtendedRecords(ASTContext &Context) {
+  explicit ExtendedRecords(ASTContext &Context) : Context(Context) {
     const FunctionDecl *Main = functionNamed("main", Context);
     // Other code, or the conventions of a verification task, may extend any.
     HasAll =
@@ -109,6 +110,10 @@ public:
     if (!HasAll)
       forEachVisited(Context.getTranslationUnitDecl(),
                      [&](const Stmt *S) { visit(*S); });
+    // The size of a block that is kept as `void *` says nothing about its later type.
+    if (HasUntypedBlock)
+      for (const RecordDecl *R : FromVoid)
+        add(R);
   }
   bool contains(const RecordDecl &R) const {
     return HasAll || Records.count(&R);
@@ -120,6 +125,13 @@ private:
     return Size ? Size->getTypeOfArgument()->getAsRecordDecl() : nullptr;
   }
 
+  /// A function of the program may wrap an allocator.
+  static bool allocates(const CallExpr &Call) {
+    const FunctionDecl *F = Call.getDirectCallee();
+    return !F || hasOwnBody(*F) || externalOf(*F) == External::Allocates ||
+           externalOf(*F) == External::Resizes || F->hasBody();
+  }
+
   /// A struct at the end of another is extended with it.
   void add(const RecordDecl *R) {
     if (!R || !Records.insert(R).second)
@@ -129,6 +141,7 @@ private:
         add(Member->getType()->getAsRecordDecl());
   }
 
+  /// Parents must be visited before their children.
   void visit(const Stmt &S) {
     if (const auto *Offset = dyn_cast<OffsetOfExpr>(&S))
       add(Offset->getTypeSourceInfo()->getType()->getAsRecordDecl());
@@ -136,12 +149,19 @@ private:
         B && (plainOpcode(*B) == BO_Add || plainOpcode(*B) == BO_Sub))
       for (const Expr *Operand : {B->getLHS(), B->getRHS()})
         add(measuredBy(Operand->IgnoreParenCasts()));
+    if (const auto *Call = dyn_cast<CallExpr>(&S))
+      HasUntypedBlock |= Call->getType()->isVoidPointerType() &&
+                         allocates(*Call) && !Typed.count(Call) &&
+                         !isInLibraryModel(*Call, Context);
     const auto *Cast = dyn_cast<CastExpr>(&S);
     if (!Cast || Cast->getCastKind() != CK_BitCast ||
         !Cast->getType()->isPointerType())
       return;
     const RecordDecl *R = Cast->getType()->getPointeeType()->getAsRecordDecl();
     const Expr *From = Cast->IgnoreParenCasts();
+    Typed.insert(From);
+    if (!isa<CallExpr>(From) && From->getType()->isVoidPointerType())
+      FromVoid.push_back(R);
     if (isa<CallExpr>(From)
             ? !anyIn(From,
                      [&](const Stmt *Each) { return measuredBy(Each) == R; })
@@ -150,7 +170,10 @@ private:
       add(R);
   }
 
-  bool HasAll = false;
+  const ASTContext &Context;
+  bool HasAll = false, HasUntypedBlock = false;
+  llvm::DenseSet<const Expr *> Typed;
+  std::vector<const RecordDecl *> FromVoid;
   llvm::DenseSet<const RecordDecl *> Records;
 };
 
