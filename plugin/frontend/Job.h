@@ -63,6 +63,7 @@ public:
   bool planTask();
   bool completeTask();
   // Modules.cpp and Dump.cpp
+  bool proveFunctions();
   bool runShapeModule();
   bool runHarnessModule();
   bool dump();
@@ -80,6 +81,10 @@ public:
   bool runSecondStage();
   bool write();
   /// @}
+
+  /// Has the driver search for the clauses of the induction over the whole program.
+  /// Returns true if it has found a proof, which printAbstraction() then uses.
+  bool searchWholeProgram();
 
   /// Reports an error and returns false.
   bool fail(const llvm::Twine &Message) {
@@ -122,11 +127,12 @@ private:
   std::string Heading;     ///< What precedes all of the user's text.
   std::string Boilerplate; ///< Set by planTask().
   EntryPoint Start;
+  std::optional<std::string> Found; ///< Set by searchWholeProgram().
   std::optional<reported::ProgramFacts> OutputFacts; ///< Set by verify().
 };
 
-/// The function that a module exports: a stage that is not a transformation,
-/// and is loaded on demand.
+/// The function that a module exports: a stage that few runs need, and
+/// that is loaded on demand.
 extern "C" bool transverRunModule(Job &J);
 
 /// Returns the file that \p CI is compiling. The name passed to a plugin cannot

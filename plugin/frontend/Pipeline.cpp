@@ -71,6 +71,7 @@ constexpr Stage Stages[] = {
   STAGE(Input,  linkUnits,         Any,      !J.Opts.With.empty())
   STAGE(Input,  reduceFirst,       Any,      reducesAndWeaves(J.Opts))
   STAGE(Parsed, bindNames,         Any,      true)
+  STAGE(Parsed, proveFunctions,    Abstract, J.Opts.IsModular)
   STAGE(Parsed, linkModels,        Any,      usesModels(J))
   STAGE(Parsed, rejectUnsupported, Any,      !J.Tokens->Unsupported.empty())
   STAGE(Parsed, addCompanion,      Program,  J.completesTask() && J.Opts.mayUseMacros())

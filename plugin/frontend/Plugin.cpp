@@ -103,6 +103,9 @@ private:
   /// source file into C.
   bool chooseForm(const CompilerInstance &CI, const FrontendInputFile &Input,
                   const LoadedAutomata &Automata) {
+    // That output has one form, which keeps the user's names but not the text.
+    if (Opts.IsModular)
+      return true;
     const char *Obstacle =
         Opts.isDump() || Opts.Shapes != ShapesKind::None ||
                 Opts.Emit == EmitKind::Object

@@ -76,6 +76,17 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
           "with 'loop-abstraction' or with termination or liveness properties");
     return false;
   }
+  Opts.IsModular = Opts.LoopAbstraction == LoopAbstractionKind::Induction &&
+                   all_of(Automata.Entries, ChecksTermination) &&
+                   Opts.Condition.empty();
+  if (Opts.Clauses != ClauseDialect::None &&
+      (!Opts.IsModular || Opts.Output == "-")) {
+    error(
+        Diags,
+        "'clauses' needs 'loop-abstraction=induction', termination as the only "
+        "property, and an output other than '-'");
+    return false;
+  }
   if (AbstractsLoops ? all_of(Automata.Entries, ChecksTermination)
                      : Waiting.Turns.empty())
     return true;

@@ -6,9 +6,11 @@
 #include "frontend/Job.h"
 #include "passes/Lower.h"
 #include "passes/induction/LoopAbstraction.h"
+#include "passes/induction/SearchTool.h"
 #include "product/ObservedEdges.h"
 #include "reduce/Invariants.h"
 #include "reduce/Reduce.h"
+#include "shared/sketch/Guesses.h"
 #include "support/LargePages.h"
 #include "support/Library.h"
 #include "support/Types.h"
@@ -39,6 +41,32 @@ bool Job::addPrologue() {
   if (Opts.Prof != Profile::Native)
     llvm::append_range(Print.Prologue, implicitDeclarations(*Context));
   return true;
+}
+
+bool Job::searchWholeProgram() {
+  constexpr unsigned Seconds = 30;
+  if (Found)
+    return true;
+  std::string Text;
+  PrintOptions Plain;
+  Plain.Prologue = undefinitions(*Tokens);
+  printUnit(Text, *Tokens, EditSet(), Plain);
+  SearchTool Driver;
+  // With other automata, the text is instrumented for them.
+  const bool Ends = !Opts.Woven.ChecksReachability;
+  setenv(GuessesVariable, Driver.answerFile().c_str(), /*overwrite=*/1);
+  Expected<std::string> Written = Driver.run(
+      "../bin/transver",
+      {"check", "--engine", Ends ? "ranking" : "invariants", "--property",
+       Ends ? Opts.Question.Properties : "unreach-call", "--timelimit",
+       std::to_string(Seconds) + "s", Driver.write("program.i", Text), "--",
+       "--target=" + CI.getTarget().getTriple().str()},
+      2 * Seconds);
+  if (Written)
+    Found = std::move(*Written);
+  else
+    llvm::consumeError(Written.takeError());
+  return Found.has_value();
 }
 
 /// Depending on the kind of abstraction, the output is either C or a sketch,
@@ -83,7 +111,11 @@ bool Job::printAbstraction() {
   llvm::append_range(Print.Prologue, Written.Prologue);
   if (K.Refused.empty())
     printUnit(K.Text, *Tokens, *Edits, Print);
-  const Filling With = getDefaultFilling(K);
+  Filling With = getDefaultFilling(K);
+  if (Opts.LoopAbstraction == LoopAbstractionKind::Induction &&
+      !K.Places.empty() && Opts.Candidates.empty() &&
+      Opts.Woven.Waiting.Turns.empty() && searchWholeProgram())
+    readGuesses(*Found, K, With);
   New.Text = Opts.LoopAbstraction == LoopAbstractionKind::Induction
                  ? fill(K, With)
                  : K.write();

@@ -20,14 +20,23 @@ namespace {
 
 constexpr unsigned DefaultBound = 10, MaxConstantBound = 1024;
 
+bool isStream(const Options &Opts) {
+  return Opts.Output == "-" || compat::startsWith(Opts.Output, "/dev/");
+}
+
+/// Paths are relative only if the compiler ran in the output's directory.
+std::string spellPath(StringRef Path, const Options &Opts) {
+  SmallString<128> Spelled(Path);
+  const StringRef Directory = llvm::sys::path::parent_path(Opts.Output);
+  if (!isStream(Opts) && !Directory.empty() && Directory != ".")
+    (void)llvm::sys::fs::make_absolute(Spelled);
+  return (compat::startsWith(Spelled, "-") ? "./" : "") + Spelled.str().str();
+}
+
 class CommandWriter {
 public:
   CommandWriter(const CompilerInstance &CI, const Options &Opts)
       : CI(CI), Opts(Opts), Context(CI.getASTContext()) {}
-
-  std::string file() const {
-    return IsStream ? "FILE" : shellWord(spellPath(Opts.Output));
-  }
 
   /// Returns the user's `-I` flags, each after a space.
   std::string includeFlags() const {
@@ -42,13 +51,14 @@ public:
           (!IsCompilers || E.Group == frontend::Angled ||
            E.Group == frontend::Quoted) &&
           E.Group != frontend::ExternCSystem)
-        Flags += " -I " + shellWord(spellPath(E.Path));
+        Flags += " -I " + shellWord(spellPath(E.Path, Opts));
     }
     return Flags;
   }
 
   std::string command(const EntryPoint &Start, bool AllocationsFail) const {
-    std::string Line = "cbmc " + file() + includeFlags() + targetFlags();
+    std::string Line =
+        "cbmc " + spellOutput(Opts) + includeFlags() + targetFlags();
     if (!Start.Function.empty())
       Line += " --function " + shellWord(Start.Function);
     Line += " --unwind " + std::to_string(DefaultBound) + constantBounds() +
@@ -69,15 +79,6 @@ public:
   }
 
 private:
-  /// Paths are relative only if the compiler ran in the output's directory.
-  std::string spellPath(StringRef Path) const {
-    SmallString<128> Spelled(Path);
-    const StringRef Directory = llvm::sys::path::parent_path(Opts.Output);
-    if (!IsStream && !Directory.empty() && Directory != ".")
-      (void)llvm::sys::fs::make_absolute(Spelled);
-    return (compat::startsWith(Spelled, "-") ? "./" : "") + Spelled.str().str();
-  }
-
   std::string targetFlags() const {
     const LangOptions &Language = CI.getLangOpts();
     const bool IsNarrow = Context.getTypeSize(Context.VoidPtrTy) < 64;
@@ -148,8 +149,6 @@ private:
   const CompilerInstance &CI;
   const Options &Opts;
   const ASTContext &Context;
-  const bool IsStream =
-      Opts.Output == "-" || compat::startsWith(Opts.Output, "/dev/");
 };
 
 /// Says what a failure and a success of the verifier mean.
@@ -173,6 +172,8 @@ std::vector<std::string> explainAnswers(const Options &Opts,
       ", but a failed unwinding assertion only asks for a larger bound. "
       "Success proves " +
       Property + (EndsAtInvalidAccess ? " up to any invalid access." : ".")};
+  if (Q.RecordsStates && !Q.IsResidual && !Q.OverApproximates)
+    Lines[0] += " For a proof without a bound, add loop-abstraction=induction.";
   if (Q.IsResidual)
     Lines.push_back(
         "Success covers only the executions that the reducer has kept.");
@@ -187,8 +188,8 @@ std::vector<std::string> explainAnswers(const Options &Opts,
   return Lines;
 }
 
-/// Returns \p Text in a form that neither ends a comment nor starts one. The
-/// shell reads the same words if \p Text is quoted for it.
+} // namespace
+
 std::string escapeForComment(std::string Text) {
   for (const char *Delimiter : {"*/", "/*", "?/"})
     for (size_t At; (At = Text.find(Delimiter)) != Text.npos;)
@@ -196,7 +197,9 @@ std::string escapeForComment(std::string Text) {
   return Text;
 }
 
-} // namespace
+std::string spellOutput(const Options &Opts) {
+  return isStream(Opts) ? "FILE" : shellWord(spellPath(Opts.Output, Opts));
+}
 
 std::string writeFirstComment(const CompilerInstance &CI, const Options &Opts,
                               StringRef Input, const EntryPoint &Start,
@@ -230,7 +233,7 @@ std::string writeFirstComment(const CompilerInstance &CI, const Options &Opts,
     const std::string Flags = Writer.includeFlags();
     Text += "\n   To run it on generated inputs: transver check --property "
             "unreach-call " +
-            Writer.file() + (Flags.empty() ? "" : " --" + Flags);
+            spellOutput(Opts) + (Flags.empty() ? "" : " --" + Flags);
   }
   return "/* " + escapeForComment(Text) + " */\n";
 }

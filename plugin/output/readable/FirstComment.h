@@ -26,6 +26,13 @@ struct EntryPoint {
   std::string Coverage;
 };
 
+/// Returns the output's path as a word for the shell.
+std::string spellOutput(const Options &Opts);
+
+/// Returns \p Text in a form that neither ends a comment nor starts one. The
+/// shell reads the same words if \p Text is quoted for it.
+std::string escapeForComment(std::string Text);
+
 /// Returns the first comment for the output of \p Input, which \p CI has parsed.
 /// \p IsCompetitionTask selects the convention that allocations succeed.
 std::string writeFirstComment(const clang::CompilerInstance &CI,

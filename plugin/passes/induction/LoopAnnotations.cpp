@@ -171,47 +171,65 @@ struct CandidateTranslator {
 
 } // namespace
 
-llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
-                         MutableArrayRef<CutPoint> Places, LoopModSet &Known,
-                         SketchEmitter &Emitter, const ASTContext &Context) {
+bool Candidate::appliesAt(StringRef InFile, unsigned AtLine) const {
+  return (Line.empty() || Line == std::to_string(AtLine)) &&
+         (File.empty() ||
+          llvm::sys::path::filename(File) == llvm::sys::path::filename(InFile));
+}
+
+Expected<Candidate> parseCandidate(StringRef Written) {
   SmallVector<StringRef, 8> Parts;
   if (!llvm::Regex(
            "^((([^:]*):)?([0-9]+): *)?(ranking-function|invariant) +(.+)$")
-           .match(Candidate, &Parts))
+           .match(Written, &Parts))
     return makeError(
         "expected '[FILE:]LINE: ranking-function EXPRESSION' or '[FILE:]LINE: "
         "invariant CONDITION'");
-  const StringRef File = Parts[3], Line = Parts[4];
-  std::string Text = Parts[6].str();
-  for (size_t At; (At = Text.find("\\at")) != std::string::npos;)
-    Text[At] = ' ';
+  return Candidate{Parts[3], Parts[4], Parts[5] == "ranking-function",
+                   Parts[6]};
+}
+
+Expected<std::unique_ptr<CExpr>> parseCandidateExpression(StringRef Text) {
   SourceText Source;
-  Source.Buffers.push_back(llvm::MemoryBuffer::getMemBuffer(Text));
+  Source.Buffers.push_back(llvm::MemoryBuffer::getMemBufferCopy(Text));
   std::vector<AutomatonDiagnostic> Messages;
   DiagnosticSink Sink(Messages);
   transver::Lexer L(Source, Sink, {0, 0, unsigned(Text.size())});
-  const std::unique_ptr<CExpr> E =
+  std::unique_ptr<CExpr> E =
       CParser(L, Sink, CParser::Mode::Operation).parseWholeExpression();
   if (!E || !Messages.empty())
     return makeError(Messages.empty() ? "expected an expression"
                                       : Messages[0].Message);
+  return E;
+}
 
-  std::string Problem = "no loop or recursive function starts at that location";
+llvm::Error addCandidate(StringRef Written, ArrayRef<const Region *> Regions,
+                         MutableArrayRef<CutPoint> Places, LoopModSet &Known,
+                         SketchEmitter &Emitter, const ASTContext &Context) {
+  Expected<Candidate> C = parseCandidate(Written);
+  if (!C)
+    return C.takeError();
+  std::string Text = C->Text.str();
+  for (size_t At; (At = Text.find("\\at")) != std::string::npos;)
+    Text[At] = ' ';
+  Expected<std::unique_ptr<CExpr>> E = parseCandidateExpression(Text);
+  if (!E)
+    return E.takeError();
+
+  std::string Problem = NoPlaceForCandidate;
   bool IsUsed = false;
   for (size_t I = 0; I < Places.size(); ++I) {
     if (!Regions[I] || StringRef(Places[I].File).contains("<models>/") ||
-        (!Line.empty() && Line != std::to_string(Places[I].Line)) ||
-        (!File.empty() && llvm::sys::path::filename(File) !=
-                              llvm::sys::path::filename(Places[I].File)))
+        !C->appliesAt(Places[I].File, Places[I].Line))
       continue;
     CandidateTranslator Try{
         *Regions[I], Places[I], "__transver_before" + std::to_string(I),
         Known,       Emitter,   Context};
-    Try.add(*E, Parts[5] == "ranking-function", Parts[6].str());
+    Try.add(**E, C->IsRanking, C->Text.str());
     Problem = Try.Problem;
     // A candidate with a line number must be valid for every loop on that line,
     // since the user could mean any of them.
-    if (!Problem.empty() && !Line.empty() && !Regions[I]->isRecursion())
+    if (!Problem.empty() && !C->Line.empty() && !Regions[I]->isRecursion())
       return makeError(Problem);
     if (!Problem.empty())
       continue;

@@ -19,16 +19,31 @@
 #ifndef TRANSVER_PASSES_INDUCTION_LOOPANNOTATIONS_H
 #define TRANSVER_PASSES_INDUCTION_LOOPANNOTATIONS_H
 
+#include "automaton/CExpr.h"
 #include "passes/induction/Havoc.h"
 #include "shared/sketch/Sketch.h"
 
 namespace transver {
 
-/// Parses the invariant or ranking function \p Candidate and adds it to each
+/// `[FILE:]LINE: ranking-function TEXT` or `[FILE:]LINE: invariant TEXT`.
+struct Candidate {
+  llvm::StringRef File, Line;
+  bool IsRanking;
+  llvm::StringRef Text;
+
+  bool appliesAt(llvm::StringRef InFile, unsigned AtLine) const;
+};
+llvm::Expected<Candidate> parseCandidate(llvm::StringRef Written);
+llvm::Expected<std::unique_ptr<CExpr>>
+parseCandidateExpression(llvm::StringRef Text);
+constexpr char NoPlaceForCandidate[] =
+    "no loop or recursive function starts at that location";
+
+/// Parses the invariant or ranking function \p Written and adds it to each
 /// matching loop head or recursive function in \p Places. \p Regions has, for
 /// each element of \p Places, the loop or function body that it belongs to, or
 /// null. Returns an error if the candidate is malformed or applies nowhere.
-llvm::Error addCandidate(llvm::StringRef Candidate,
+llvm::Error addCandidate(llvm::StringRef Written,
                          llvm::ArrayRef<const Region *> Regions,
                          llvm::MutableArrayRef<CutPoint> Places,
                          LoopModSet &Known, SketchEmitter &Emitter,

@@ -77,6 +77,9 @@ enum class LoopAbstractionKind {
   Plain
 };
 
+/// The language in which the found clauses are printed (passes/modular/Patch.cpp).
+enum class ClauseDialect { None, ACSL, CBMC };
+
 /// The properties that the shape analysis checks when it runs instead of a
 /// transformation (utils/engines/shapes/ShapeAnalysis.h).
 enum class ShapesKind { None, Safety, All };
@@ -220,6 +223,8 @@ struct Options {
   // Settings that come from the compiler or from an earlier stage.
   /// Set by `-w`, which Clang does not apply to a plugin's diagnostics.
   bool IsQuiet = false;
+  /// True if the loops are to be proved to end function by function (passes/modular/Modular.h).
+  bool IsModular = false;
   /// True if this stage writes the readable form.
   bool IsReadable = false;
   /// Information that the first stage, which weaves the automata, passes to the

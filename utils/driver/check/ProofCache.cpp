@@ -9,6 +9,7 @@
 #include "driver/support/Files.h"
 #include "driver/support/Paths.h"
 #include "shared/LineMarker.h"
+#include "shared/sketch/Guesses.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include <sys/stat.h>
@@ -25,7 +26,7 @@ static bool isCacheable(const CheckRequest &Request) {
          !Output.NeedsPages && Output.Test.empty() && !Request.hasEntry() &&
          Request.EngineCommands.empty() && Request.Clang.empty() &&
          none_of(Request.PluginArgs, excludesExecutions) &&
-         !getenv("TRANSVER_AUTOMATA") &&
+         !getenv("TRANSVER_AUTOMATA") && !getenv(GuessesVariable) &&
          all_of(Request.namedFiles(),
                 [](StringRef File) {
                   return sys::fs::is_regular_file(File) &&

@@ -3,6 +3,7 @@
 
 #include "driver/functions/Loops.h"
 #include "driver/functions/Bitcode.h"
+#include "driver/functions/ConfirmLoops.h"
 #include "driver/functions/Linkage.h"
 #include "driver/program/SourceCache.h"
 #include "driver/project/ProjectFile.h"
@@ -70,8 +71,31 @@ static std::vector<unsigned> intendedLines(const json::Object &Function) {
   return Lines;
 }
 
-/// Returns the engine's answer for each of \p Asked, or nothing after reporting an
-/// error. The answers are missing if the deadline comes first, or the engine fails.
+/// Runs the engine. Returns nothing after reporting an error. The answers are missing
+/// if the deadline comes first, or the engine fails.
+static std::optional<std::vector<FunctionTermination>>
+ask(LoopRequest &Query, const CheckRequest &Request,
+    const TemporaryDirectory &Dir, Clock::time_point Deadline) {
+  const std::string Answer = Dir.file("answer" + utostr(Query.Revised.size()));
+  Query.Seconds = 0.9 * secondsLeft({Deadline});
+  if (!writeFile(Dir.file("request"), serialize(Query)))
+    return std::nullopt;
+  const ProcessStatus E = runProcess(
+      {besideDriver("transver-loop-prover"), Dir.file("request"), Answer}, "",
+      Dir.file("log"), {Deadline, Request.Memory});
+  auto Answers =
+      deserialize<std::vector<FunctionTermination>>(readTrustedFile(Answer));
+  if (Answers || isOver(Deadline))
+    return Answers ? std::move(*Answers) : std::vector<FunctionTermination>();
+  const OutputScope Printing;
+  errs() << readRegularFile(Dir.file("log"));
+  // The other engines can still answer.
+  errs() << "transver: warning: the analysis of loops has failed: "
+         << describe(E) << '\n';
+  return std::vector<FunctionTermination>();
+}
+
+/// Returns the engine's answer for each of \p Asked, as ask() does.
 static std::optional<std::vector<FunctionTermination>>
 runEngine(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
           ArrayRef<CheckedFunction *> Asked, bool IncludesCallees,
@@ -107,27 +131,25 @@ runEngine(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
   }
   Query.Driver = DriverPath;
   Query.Jobs = Request.jobs();
-  Query.Seconds = 0.9 * secondsLeft({Deadline});
   Query.IncludesCallees = IncludesCallees;
   if (const char *AuditDir = std::getenv("TRANSVER_AUDIT_LOOPS"))
     Query.AuditDir = AuditDir;
-  if (!writeFile(Dir.file("request"), serialize(Query)))
-    return std::nullopt;
-  const ProcessStatus E =
-      runProcess({besideDriver("transver-loop-prover"), Dir.file("request"),
-                  Dir.file("answer")},
-                 "", Dir.file("log"), {Deadline, Request.Memory});
-  auto Answers = deserialize<std::vector<FunctionTermination>>(
-      readTrustedFile(Dir.file("answer")));
-
-  if (Answers || isOver(Deadline))
-    return Answers ? std::move(*Answers) : std::vector<FunctionTermination>();
-  const OutputScope Printing;
-  errs() << readRegularFile(Dir.file("log"));
-  // The other engines can still answer.
-  errs() << "transver: warning: the analysis of loops has failed: "
-         << describe(E) << '\n';
-  return std::vector<FunctionTermination>();
+  auto Answers = ask(Query, Request, Dir, Deadline);
+  // The other engines wait, so they get most of the time that is left.
+  const double Share = EngineSelection(Request).hasQueryEngines() &&
+                               !Request.RequiresConfirmation
+                           ? 0.3
+                           : 0.85;
+  if (!Answers || !IncludesCallees || !Query.AuditDir.empty() ||
+      !confirmLoops(Request, Asked, *Answers, Dir,
+                    Clock::now() +
+                        std::chrono::milliseconds(
+                            int64_t(1000 * Share * secondsLeft({Deadline})))))
+    return Answers;
+  for (const FunctionTermination &T : *Answers)
+    Query.Revised.push_back(T.Loops);
+  // The engine carries the revised results over to the callers.
+  return ask(Query, Request, Dir, Deadline);
 }
 
 static PropertyResult resultOf(const CheckRequest &Request,
@@ -182,7 +204,8 @@ static PropertyResult resultOf(const CheckRequest &Request,
   append_range(R.Notes, R.Assumes);
   R.Notes.insert(R.Notes.end(), {assumed::ByLoops, R.proofNote()});
   if (Request.CrossChecks)
-    R.setSecondProver("", Request.RequiresConfirmation);
+    R.setSecondProver(T.HasConfirmed && !T.HasUnconfirmed ? "cbmc" : "",
+                      Request.RequiresConfirmation && T.HasUnconfirmed);
 
   return R;
 }
@@ -196,6 +219,7 @@ static void withdrawProofs(FunctionTermination &T, const BuildDifference &At) {
       L.Is = LoopResult::Unknown;
       L.Where.Text = Remark({At.File, "", At.Line}, 0, At.Text).str();
       L.Assumes.clear();
+      L.Second = LoopResult::NotAsked;
     }
 }
 

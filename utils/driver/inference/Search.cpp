@@ -5,6 +5,8 @@
 #include "driver/inference/Argument.h"
 #include "driver/inference/RankingCandidates.h"
 #include "shared/ModelLimits.h"
+#include "shared/OutputFiles.h"
+#include "shared/sketch/Guesses.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -255,6 +257,8 @@ Answer Search::answer() const {
     EngineProof A = argumentOf(Oracle.K, With);
     if (AssumesWrapping)
       A.Assumes.push_back(assumed::WrapAround);
+    else if (const char *File = std::getenv(GuessesVariable))
+      (void)writeWholeFile(File, writeGuesses(Oracle.K, With));
     return A;
   }
   if (EndsWithoutOverflow)

@@ -57,14 +57,17 @@ std::string describeLoop(const LoopResult &L) {
          (L.Assumes.empty() ? "" : " if " + join(L.Assumes, ", and ")) +
          (!L.Ranking.empty()  ? "; ranking function: " + L.Ranking
           : L.Assumes.empty() ? " within three iterations"
-                              : "");
+                              : "") +
+         std::array{"", "; not confirmed by CBMC", "; confirmed by CBMC",
+                    "; proved with summaries"}[L.Second];
 }
 
 std::string countLoops(ArrayRef<ListedLoop> Loops) {
   std::map<LoopResult::Outcome, size_t> Count;
-  size_t Recursions = 0;
+  size_t Recursions = 0, Confirmed = 0;
   for (const ListedLoop &Each : Loops) {
     ++Count[Each.Loop->Is];
+    Confirmed += Each.Loop->Second == LoopResult::Confirmed;
     Recursions += Each.Loop->IsRecursion;
   }
   return countOf(Loops.size() - Recursions, "loop") +
@@ -78,7 +81,8 @@ std::string countLoops(ArrayRef<ListedLoop> Loops) {
          utostr(Count[LoopResult::Unknown]) + " unknown" +
          (Count[LoopResult::Intended]
               ? ", " + utostr(Count[LoopResult::Intended]) + " intended"
-              : "");
+              : "") +
+         (Confirmed ? "; " + utostr(Confirmed) + " confirmed by CBMC" : "");
 }
 
 static void printDiagnostic(const LoopNote &At, StringRef Level,
@@ -145,6 +149,7 @@ json::Object asJSON(const LoopResult &L) {
   O["lastLine"] = L.LastLine;
   if (L.isRanked()) {
     O["ranking"] = utf8(L.Ranking);
+    O["confirmed"] = L.Second == LoopResult::Confirmed;
     O["assumptions"] = textArray(L.Assumes);
   } else {
     O["suspicion"] = L.Suspicion;

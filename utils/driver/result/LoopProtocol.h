@@ -44,8 +44,15 @@ struct LoopResult {
   std::vector<LoopNote> Warnings;   ///< About the user's annotations.
   /// From 0 to 100: how much that iteration resembles a real hang.
   unsigned Suspicion = 0;
+  /// What CBMC says about the plugin's proof (functions/ConfirmLoops.h).
+  enum Opinion {
+    NotAsked,
+    Unconfirmed,
+    Confirmed,
+    Summarized ///< That is the only proof. It rests on summaries of callees or on callers.
+  } Second = NotAsked;
   TRANSVER_FIELDS(Is, IsRecursion, Where, LastLine, Ranking, Assumes, Path,
-                  Warnings, Suspicion)
+                  Warnings, Suspicion, Second)
 
   bool isRanked() const { return Is >= HoldsIf; }
 };
@@ -71,8 +78,10 @@ struct LoopRequest {
   bool IncludesCallees =
       true;             ///< If false, only the results in Loops are useful.
   std::string AuditDir; ///< If not empty, see engines/loops/analysis/Audit.h.
+  /// For each of Functions, results that replace the search for its loops.
+  std::vector<std::vector<LoopResult>> Revised;
   TRANSVER_FIELDS(Units, Functions, Accepted, Driver, Jobs, Seconds,
-                  IncludesCallees, AuditDir)
+                  IncludesCallees, AuditDir, Revised)
 };
 
 /// The answer for one of LoopRequest::Functions.
@@ -85,8 +94,10 @@ struct FunctionTermination {
   bool HasAssumingCallee = false; ///< A loop of a callee is not Proved.
   bool CallsPointer = false;
   std::vector<std::string> Undefined; ///< It may call these, also indirectly.
+  /// Whether it or a callee has a loop that is LoopResult::Confirmed, and one that is not.
+  bool HasConfirmed = false, HasUnconfirmed = false;
   TRANSVER_FIELDS(Loops, Obstacle, Condition, HasAssumingCallee, CallsPointer,
-                  Undefined)
+                  Undefined, HasConfirmed, HasUnconfirmed)
 };
 
 } // namespace transver

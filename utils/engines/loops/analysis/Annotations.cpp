@@ -3,6 +3,7 @@
 
 #include "engines/loops/analysis/Annotations.h"
 #include "driver/support/StringUtils.h"
+#include "shared/sketch/LoopClauses.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Regex.h"
 
@@ -32,31 +33,17 @@ std::vector<Annotation> readAnnotations(const LoopNote &Loop) {
   if (!Loop.Line || Loop.Line > Lines.size())
     return {};
   const char *const Begin = Lines[0].data();
-  StringRef Before(
+  const StringRef Before(
       Begin, Lines[Loop.Line - 1].take_front(Loop.Column - 1).end() - Begin);
   std::vector<Annotation> All;
-  const Regex Clause("loop[ \t]+(in)?variant[ \t]+([^;]*)");
-  for (;;) {
-    Before = Before.rtrim();
-    const size_t Start = Before.consume_back("*/")
-                             ? Before.rfind("/*")
-                             : Before.find("//", Before.rfind('\n') + 1);
-    if (Start == StringRef::npos)
-      return All;
-    StringRef Comment = Before.substr(Start + 2);
-    Before = Before.take_front(Start);
-    if (!Comment.consume_front("@"))
-      continue;
-    auto Next = All.begin();
-    for (SmallVector<StringRef> Parts; Clause.match(Comment, &Parts);
-         Comment = Comment.substr(Parts[0].end() - Comment.begin())) {
-      const StringRef Prefix(Begin, Parts[2].data() - Begin);
-      Next = ++All.insert(Next, {Parts[1].empty(),
-                                 {Loop.File, unsigned(Prefix.count('\n') + 1),
-                                  unsigned(Prefix.size() - Prefix.rfind('\n')),
-                                  Parts[2].trim().str()}});
-    }
+  for (const LoopClause &Each : findLoopClauses(Before)) {
+    const StringRef Prefix(Begin, Each.Text.data() - Begin);
+    All.push_back(
+        {Each.IsVariant,
+         {Loop.File, unsigned(Prefix.count('\n') + 1),
+          unsigned(Prefix.size() - Prefix.rfind('\n')), Each.Text.str()}});
   }
+  return All;
 }
 
 namespace {

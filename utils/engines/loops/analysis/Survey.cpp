@@ -28,6 +28,10 @@ constexpr size_t BatchSize = 8;
 /// The CPU time for one loop. Z3 does not always heed its resource limit.
 constexpr time_t MaxSecondsPerLoop = 5;
 
+auto positionOf(const LoopResult &R) {
+  return std::tuple(R.Where.Line, R.Where.Column, R.IsRecursion, R.Where.File);
+}
+
 class Survey {
 public:
   Survey(const LoopRequest &Request, Project &Units, Deadline End)
@@ -39,6 +43,11 @@ public:
       Wanted.set_union(Index.Callees[Wanted[I]]);
     for (const Function *F : Wanted)
       Questions[F] = Index.questionsOf(*F);
+    for (const auto &[Each, Results] : zip(Request.Functions, Request.Revised))
+      for (LoopQuestion &Q : Questions[functionOf(Each)])
+        for (const LoopResult &Revised : Results)
+          if (positionOf(Revised) == positionOf(Q.Result))
+            Q.Result = Revised, Settled.insert(&Q);
   }
 
   /// \p Key identifies the project's code.
@@ -66,6 +75,7 @@ private:
   const Deadline End;
   CycleIndex::Functions Wanted;
   std::map<const Function *, std::vector<LoopQuestion>> Questions;
+  DenseSet<const LoopQuestion *> Settled; ///< See LoopRequest::Revised.
 };
 
 void Survey::proveInChild(Batch Loops, const std::string &Path) {
@@ -118,7 +128,8 @@ void Survey::prove(const CacheKey &Key, const std::string &Scratch) {
   std::vector<LoopQuestion *> Open;
   for (const Function *F : Wanted)
     for (LoopQuestion &Q : Questions[F])
-      if (Q.Result.Where.Text.empty())
+      if (Settled.count(&Q) ? Q.Result.Second == LoopResult::Summarized
+                            : Q.Result.Where.Text.empty())
         Open.push_back(&Q);
   std::deque<Batch> Waiting;
   for (size_t I = 0; I < Open.size(); I += BatchSize)
@@ -140,6 +151,7 @@ void Survey::prove(const CacheKey &Key, const std::string &Scratch) {
         Running.emplace(Child, Loops);
       else
         for (LoopQuestion *Q : Loops)
+          Q->Result.Is = LoopResult::Unknown,
           Q->Result.Where.Text = LoopNotChecked;
       continue;
     }
@@ -156,6 +168,7 @@ void Survey::prove(const CacheKey &Key, const std::string &Scratch) {
       continue;
     }
     const int Signal = WIFSIGNALED(Status) ? WTERMSIG(Status) : 0;
+    Rest[0]->Result.Is = LoopResult::Unknown;
     Rest[0]->Result.Where.Text = Signal == SIGALRM ? LoopNotChecked
                                  : Signal == SIGVTALRM
                                      ? "it is too complex for the solver"
@@ -187,14 +200,9 @@ Error Survey::writeAudit() {
 FunctionTermination Survey::summarize(const Function &F) {
   FunctionTermination T;
   // A macro may expand to several loops, which the user sees as one.
-  std::map<std::tuple<unsigned, unsigned, bool, std::string>, LoopResult>
-      ByLocation;
+  std::map<decltype(positionOf({})), LoopResult> ByLocation;
   for (const auto &[C, R] : Questions[&F]) {
-    LoopResult &Joint =
-        ByLocation
-            .try_emplace(
-                {R.Where.Line, R.Where.Column, R.IsRecursion, R.Where.File}, R)
-            .first->second;
+    LoopResult &Joint = ByLocation.try_emplace(positionOf(R), R).first->second;
     if (std::pair(R.Is, Joint.Suspicion) < std::pair(Joint.Is, R.Suspicion))
       Joint = R;
     for (const std::string &Each : R.Assumes)
@@ -207,6 +215,10 @@ FunctionTermination Survey::summarize(const Function &F) {
           return isAccepted(Request.Accepted, Clause, F.getName());
         }))
       R.Is = LoopResult::ProvedIf;
+  for (const LoopResult &R : T.Loops)
+    if (R.Is != LoopResult::Intended)
+      (R.Second == LoopResult::Confirmed ? T.HasConfirmed : T.HasUnconfirmed) =
+          true;
   const FlowGraph &G = P.graphOf(F);
   if (G.Unsupported)
     T.Obstacle = noteAt(*G.Unsupported, "jumps to this point are not analyzed");
@@ -247,12 +259,15 @@ bool inherit(FunctionTermination &Caller, const FunctionTermination &Callee) {
     return true;
   const auto Extent = [&] {
     return std::tuple(Caller.CallsPointer, Caller.HasAssumingCallee,
-                      Caller.Condition.has_value(), Caller.Undefined.size());
+                      Caller.Condition.has_value(), Caller.Undefined.size(),
+                      Caller.HasConfirmed, Caller.HasUnconfirmed);
   };
   const auto Before = Extent();
   if (!Caller.Condition)
     Caller.Condition = Callee.Condition;
   Caller.CallsPointer |= Callee.CallsPointer;
+  Caller.HasConfirmed |= Callee.HasConfirmed;
+  Caller.HasUnconfirmed |= Callee.HasUnconfirmed;
   Caller.HasAssumingCallee |=
       Callee.HasAssumingCallee || any_of(Callee.Loops, [](const LoopResult &R) {
         return R.Is != LoopResult::Proved;

@@ -439,7 +439,8 @@ std::string LoopProver::findWrapAround(const Cycle &C) {
 }
 
 void LoopProver::prove(const Cycle &C, LoopResult &Result) {
-  search(C, Result);
+  if (Result.Second != LoopResult::Summarized)
+    search(C, Result);
   if (!Result.isRanked()) {
     Result.Suspicion += rateSurroundings(P, Writes, C);
   } else if (std::string Condition = findWrapAround(C); !Condition.empty()) {

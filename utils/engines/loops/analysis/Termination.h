@@ -26,7 +26,7 @@ public:
   LoopProver(Program &P, Effects &Writes);
 
   /// Fills in \p Result, whose location must be set, for \p C. The work is bounded
-  /// independently of the machine.
+  /// independently of the machine. If Result is LoopResult::Summarized, only checks that no bound wraps around.
   void prove(const Cycle &C, LoopResult &Result);
 
   Audit *Auditor = nullptr; ///< If set, it receives the ranking functions.

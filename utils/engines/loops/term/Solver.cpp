@@ -188,7 +188,7 @@ void Solver::pop() {
 }
 
 Solver::Answer Solver::checkSat(ArrayRef<Ref> Conditions) {
-  if (any_of(Conditions, isFalse))
+  if ((IsRefutedAtOnce = any_of(Conditions, isFalse)))
     return Unsat;
   if (isOutOfWork())
     return Undecided;
@@ -201,6 +201,22 @@ Solver::Answer Solver::checkSat(ArrayRef<Ref> Conditions) {
       Z3_solver_check_assumptions(Z, Own, Query.size(), Query.data());
   HasNewModel = Result == Z3_L_TRUE;
   return HasNewModel ? Sat : Result == Z3_L_FALSE ? Unsat : Undecided;
+}
+
+DenseSet<Ref> Solver::core(ArrayRef<Ref> Conditions) {
+  DenseSet<Ref> Needed;
+  if (IsRefutedAtOnce)
+    return Needed;
+  const Z3_ast_vector Core = Z3_solver_get_unsat_core(Z, Own);
+  Z3_ast_vector_inc_ref(Z, Core);
+  DenseSet<Z3_ast> Members;
+  for (unsigned I = Z3_ast_vector_size(Z, Core); I--;)
+    Members.insert(Z3_ast_vector_get(Z, Core, I));
+  Z3_ast_vector_dec_ref(Z, Core);
+  for (Ref C : Conditions)
+    if (Members.count(translate(C)))
+      Needed.insert(C);
+  return Needed;
 }
 
 uint64_t Solver::workDone() const {

@@ -39,6 +39,8 @@ public:
   bool excludes(llvm::ArrayRef<Ref> Conditions) {
     return checkSat(Conditions) == Unsat;
   }
+  /// Returns those of \p Conditions that the last query, which was Unsat, has needed.
+  llvm::DenseSet<Ref> core(llvm::ArrayRef<Ref> Conditions);
   /// These two evaluate a term in a model: that of the last query if it was Sat,
   /// and otherwise the one that was evaluated last.
   Int valueOf(Ref Number);
@@ -65,7 +67,7 @@ private:
   Z3_context Z;
   Z3_solver Own;
   Z3_model Model = nullptr;
-  bool HasNewModel = false;
+  bool HasNewModel = false, IsRefutedAtOnce = false;
   llvm::DenseMap<Ref, Z3_ast> Translated;
   llvm::SetVector<Ref> Known;
   std::vector<size_t> Levels; ///< The size of Known at each push().

@@ -1,0 +1,276 @@
+//===- Calls.cpp - How the functions call each other ----------------------===//
+// SPDX-License-Identifier: Apache-2.0
+
+#include "analysis/effects/CallGraph.h"
+#include "analysis/effects/LibraryCalls.h"
+#include "passes/modular/Structure.h"
+#include "support/Compat.h"
+#include "support/Types.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
+#include "weave/unit/OtherUnits.h"
+
+using namespace clang;
+
+namespace transver::modular {
+
+static bool isInSystemHeader(const FunctionDecl &F) {
+  return F.getASTContext().getSourceManager().isInSystemHeader(
+      F.getFirstDecl()->getLocation());
+}
+
+CallStructure::CallStructure(Program &P, UnitCFAs &Unit,
+                             const FunctionDecl *Entry)
+    : P(P), Unit(Unit),
+      IsClosed(Entry && Entry->isMain() && !hasOtherUnits(P.Context)) {
+  for (const UnitCFAs::Function &Each : Unit.Functions) {
+    const FunctionDecl &F = *Each.Decl;
+    const bool RunsUnasked =
+        findAttribute<ConstructorAttr>(F) || findAttribute<DestructorAttr>(F);
+    const bool IsOwn =
+        !P.Context.getSourceManager().isInSystemHeader(F.getLocation());
+    if (Entry ? &F == Entry || (Entry->isMain() && RunsUnasked) : IsOwn)
+      // A static function is checked for the calls that it has.
+      if (Entry || F.isExternallyVisible() || !F.isReferenced() ||
+          RunsUnasked || Unit.calls().isEnteredFromOutside(Unit.indexOf(F)))
+        addRoot(F);
+  }
+  if (!Entry)
+    for (const FunctionDecl *Taken : Unit.calls().takenFunctions())
+      if (const FunctionDecl *Definition = Taken->getDefinition())
+        addRoot(*Definition);
+  for (size_t I = 0; I < P.Storage.size(); ++I)
+    scan(P.Storage[I]);
+  for (Function &F : P.Storage) {
+    if (!Numbers.count(&F))
+      order(F);
+    F.IsExported =
+        !Entry && F.IsOpen && F.Decl.isExternallyVisible() &&
+        !F.Decl.isWeak() &&
+        (!F.Decl.isInlined() || F.Decl.isInlineDefinitionExternallyVisible());
+  }
+  for (const auto &[From, To, At] : Indirect)
+    if (llvm::is_contained(From->Component, To))
+      From->Problems.emplace_back(At, "this call may start a recursion");
+}
+
+Function &CallStructure::functionOf(const FunctionDecl &Definition) {
+  Function *&Known = ByDecl[&Definition];
+  if (Known)
+    return *Known;
+  Known = &P.Storage.emplace_back(Definition);
+  Known->Name = Definition.getNameAsString();
+  if (Definition.hasAttr<OverloadableAttr>() || !llvm::isASCII(Known->Name))
+    Known->Name = "function" + std::to_string(P.Storage.size());
+  return *Known;
+}
+
+void CallStructure::addRoot(const FunctionDecl &Definition) {
+  Function &F = functionOf(Definition);
+  if (!std::exchange(F.IsOpen, true))
+    P.Roots.push_back(&F);
+}
+
+bool runsCode(const Expr &E, const ASTContext &Context) {
+  return E.HasSideEffects(Context) ||
+         anyIn(&E, [](const Stmt *S) { return isa<CallExpr, StmtExpr>(S); });
+}
+
+/// Returns true if evaluating the array bounds in \p T has side effects.
+static bool hasActiveBound(QualType T, const ASTContext &Context) {
+  for (; !T.isNull() && T->isVariablyModifiedType();
+       T = T->isArrayType() ? Context.getAsArrayType(T)->getElementType()
+                            : T->getPointeeType())
+    if (const auto *Array = Context.getAsVariableArrayType(T);
+        Array && Array->getSizeExpr() &&
+        runsCode(*Array->getSizeExpr(), Context))
+      return true;
+  return false;
+}
+
+static bool hasHiddenCode(const Decl &D) {
+  const auto *Name = dyn_cast<TypedefNameDecl>(&D);
+  const auto *V = dyn_cast<VarDecl>(&D);
+  const auto *Parameter = dyn_cast<ParmVarDecl>(&D);
+  return cleanupOf(D) || D.hasAttr<BlocksAttr>() ||
+         hasActiveBound(Parameter ? Parameter->getOriginalType()
+                        : V       ? V->getType()
+                        : Name    ? Name->getUnderlyingType()
+                                  : QualType(),
+                        D.getASTContext());
+}
+
+/// Returns a description of \p S if its control flow cannot be lowered, and otherwise null.
+static const char *findObstacle(const Stmt &S, const ASTContext &Context) {
+  const FunctionDecl *Callee = directCalleeOf(&S);
+  const auto *Assembly = dyn_cast<GCCAsmStmt>(&S);
+  const auto *Declaration = dyn_cast<DeclStmt>(&S);
+  const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(&S);
+  if (isa<IndirectGotoStmt>(S) || (Assembly && Assembly->isAsmGoto()))
+    return "a computed jump";
+  if (Callee && (Callee->hasAttr<ReturnsTwiceAttr>() ||
+                 has(*Callee, Trait::ReturnsTwice)))
+    return "a call that returns twice";
+  if (isa<BlockExpr, CapturedStmt, OMPExecutableDirective, MSAsmStmt,
+          SEHTryStmt>(S))
+    return "this extension of C";
+  if ((Declaration &&
+       llvm::any_of(Declaration->decls(),
+                    [](Decl *D) { return hasHiddenCode(*D); })) ||
+      (isa<ExplicitCastExpr, CompoundLiteralExpr, VAArgExpr>(S) &&
+       hasActiveBound(cast<Expr>(S).getType(), Context)) ||
+      (Size && Size->getTypeOfArgument()->isVariablyModifiedType() &&
+       (Size->isArgumentType()
+            ? hasActiveBound(Size->getArgumentType(), Context)
+            : runsCode(*Size->getArgumentExpr(), Context))))
+    return "code in a type or an attribute";
+  const auto *For = dyn_cast<ForStmt>(&S);
+  const auto IsJump = [](const Stmt *Inner) {
+    return isa<BreakStmt, ContinueStmt, GotoStmt>(Inner);
+  };
+  if (loopBody(&S) && (anyIn(controllingExpression(&S), IsJump) ||
+                       (For && (anyIn(For->getInc(), IsJump) ||
+                                anyIn(For->getInit(), IsJump)))))
+    return "a jump in the header of a loop";
+  return nullptr;
+}
+
+void CallStructure::scan(Function &F) {
+  const auto GiveUp = [&](SourceLocation At, const Twine &What) {
+    if (!std::exchange(F.IsOpaque, true))
+      F.Problems.emplace_back(At, (What + " is not analyzed").str());
+  };
+  for (const ParmVarDecl *Parameter : F.Decl.parameters())
+    if (hasHiddenCode(*Parameter))
+      GiveUp(Parameter->getLocation(), "code in a type");
+  forEachIn(F.Decl.getBody(), [&](const Stmt *S) {
+    if (const char *Obstacle = findObstacle(*S, P.Context))
+      GiveUp(S->getBeginLoc(), Obstacle);
+  });
+  forEachOutsideSizeof(F.Decl.getBody(), [&](const Stmt *S) {
+    if (const auto *Call = dyn_cast<CallExpr>(S))
+      Targets[Call] = classify(F, *Call);
+    if (const auto *Assembly = dyn_cast<GCCAsmStmt>(S);
+        Assembly && Assembly->generateAsmString(P.Context) != "")
+      F.Problems.emplace_back(S->getBeginLoc(), "assembly is not analyzed");
+  });
+  findLoops(F);
+}
+
+void CallStructure::addIndirectCall(Function &F, const FunctionDecl &Definition,
+                                    SourceLocation At) {
+  Function &Callee = functionOf(Definition);
+  Callee.IsOpen = true;
+  F.Callees.insert(&Callee);
+  Indirect.emplace_back(&F, &Callee, At);
+}
+
+static bool matchesParameters(const CallExpr &Call, const FunctionDecl &F) {
+  const ASTContext &Context = F.getASTContext();
+  return Call.getNumArgs() >= F.getNumParams() &&
+         Context.hasSameUnqualifiedType(Call.getType(), F.getReturnType()) &&
+         llvm::all_of(F.parameters(), [&](const ParmVarDecl *P) {
+           const QualType Passed =
+               Call.getArg(P->getFunctionScopeIndex())->getType();
+           return Context.hasSameUnqualifiedType(Passed, P->getType()) ||
+                  (Passed->isIntegerType() && P->getType()->isIntegerType() &&
+                   Context.getTypeSize(Passed) >=
+                       Context.getTypeSize(P->getType()) &&
+                   !P->getType()->isBooleanType());
+         });
+}
+
+Target CallStructure::classify(Function &F, const CallExpr &Call) {
+  const CallGraph &Graph = CallGraph::get(Unit);
+  const CallGraph::Node N = Graph.nodeOf(Call);
+  const FunctionDecl *Named = Call.getDirectCallee();
+  if (Named && (!Graph.isFunction(N) || isInlineLibraryFunction(*Named)))
+    return classifyExternal(F, Call, *Named);
+  if (Graph.isFunction(N)) {
+    const FunctionDecl &Definition = *Unit.Functions[N].Decl;
+    if (Definition.isWeak()) {
+      F.Problems.emplace_back(Call.getBeginLoc(),
+                              "the linker may replace this callee");
+    } else if (Named && matchesParameters(Call, Definition)) {
+      F.Callees.insert(&functionOf(Definition));
+      functionOf(Definition).IsCalled = true;
+      return {Target::Defined, &functionOf(Definition)};
+    }
+    addIndirectCall(F, Definition, Call.getBeginLoc());
+    return {};
+  }
+  // A pointer may also come from the library, or be converted from another type.
+  if (!IsClosed || !Unit.calls().takenExternals().empty() ||
+      namesAny(P.Context, Trait::LooksUpSymbol) ||
+      Graph.definitionsOf(N).empty())
+    F.Problems.emplace_back(Call.getBeginLoc(),
+                            "the callee of this call is unknown");
+  if (IsClosed)
+    for (const FunctionDecl *Taken : Unit.calls().takenFunctions())
+      if (const FunctionDecl *Definition = Taken->getDefinition();
+          Definition && Definition->getNumParams() <= Call.getNumArgs())
+        addIndirectCall(F, *Definition, Call.getBeginLoc());
+  return {};
+}
+
+Target CallStructure::classifyExternal(Function &F, const CallExpr &Call,
+                                       const FunctionDecl &Callee) {
+  const std::string Name = Callee.getNameAsString();
+  const auto Object = [&](const Twine &Text) {
+    F.Problems.emplace_back(Call.getBeginLoc(), Text.str());
+    return Target();
+  };
+  if (isAlias(Callee) || hasSignificantAsmLabel(Callee) || !llvm::isASCII(Name))
+    return Object("the callee of this call is unknown");
+  // A name such as `warn` may also belong to another unit.
+  if (CallTargets::mayCallBack(Callee) && !isKnown(Name) &&
+      !isProgramEnd(Name) &&
+      !(isInTable(Name) && (isNamed(Name) || isInSystemHeader(Callee)))) {
+    F.Foreign.insert(Name);
+    return {};
+  }
+  if (has(Callee, Trait::WaitsIndefinitely) ||
+      has(Callee, Trait::IsInThreadLibrary))
+    return Object(Name + "() may wait forever");
+  if (has(Callee, Trait::StartsAsyncCode))
+    return Object("the code that " + Name + "() starts is not analyzed");
+  Target Found{Target::Library};
+  for (const Expr *Argument : Call.arguments()) {
+    if (!Argument->getType()->isFunctionPointerType())
+      continue;
+    const auto *Passed = declOf<FunctionDecl>(Argument->IgnoreParenCasts());
+    if (!Passed || !Passed->getDefinition() || Passed->isWeak())
+      return Object("the function that " + Name + "() calls is unknown");
+    addIndirectCall(F, *Passed->getDefinition(), Call.getBeginLoc());
+    Found = {};
+  }
+  return Found;
+}
+
+/// Tarjan's algorithm. Returns the lowest number on the stack that \p F reaches.
+unsigned CallStructure::order(Function &F) {
+  const unsigned Own = Numbers.size();
+  unsigned Lowest = Numbers[&F] = Own;
+  Stack.push_back(&F);
+  for (Function *Callee : F.Callees)
+    if (Callee->Component.empty())
+      Lowest = std::min(Lowest, Numbers.count(Callee) ? Numbers[Callee]
+                                                      : order(*Callee));
+  if (Lowest < Own)
+    return Lowest;
+  const auto First = llvm::find(llvm::reverse(Stack), &F).base() - 1;
+  const std::vector<Function *> Component(First, Stack.end());
+  Stack.erase(First, Stack.end());
+  const unsigned Id = P.NextId++;
+  for (Function *Member : Component) {
+    Member->Component = Component;
+    Member->IsRecursive = Component.size() > 1 || F.Callees.count(&F);
+    Member->Recursion.Id = Id;
+    Member->Recursion.At = Member->Decl.getLocation();
+    Member->Recursion.Tag = "call";
+    P.Functions.push_back(Member);
+  }
+  return Lowest;
+}
+
+} // namespace transver::modular
