@@ -18,4 +18,4 @@ endif()
 configure_file(lit.site.cfg.py.in lit.site.cfg.py @ONLY)
 add_custom_target(check
   COMMAND ${Python3_EXECUTABLE} ${TRANSVER_LIT} --verbose ${CMAKE_CURRENT_BINARY_DIR} ${CMAKE_CURRENT_BINARY_DIR}/unit
-  DEPENDS transver transver-cc transver-shapes transver-harness transver-loop-prover unit-tests USES_TERMINAL)
+  DEPENDS transver transver-cc transver-shapes transver-harness transver-modular transver-loop-prover unit-tests USES_TERMINAL)

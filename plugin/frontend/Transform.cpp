@@ -4,6 +4,7 @@
 #include "analysis/effects/AddressDependence.h"
 #include "analysis/effects/LoopModSet.h"
 #include "frontend/Job.h"
+#include "output/Boilerplate.h"
 #include "passes/Lower.h"
 #include "passes/induction/LoopAbstraction.h"
 #include "passes/induction/SearchTool.h"
@@ -50,6 +51,12 @@ bool Job::searchWholeProgram() {
   std::string Text;
   PrintOptions Plain;
   Plain.Prologue = undefinitions(*Tokens);
+  if (Opts.NamesViolations && Opts.Woven.ChecksReachability)
+    Plain.Epilogue = {
+        c::statements("void $0(const char *text) { reach_error(); }",
+                      ViolationMacro)
+            .str(),
+        c::statements("void $0(const char *text) {}", ReportMacro).str()};
   printUnit(Text, *Tokens, EditSet(), Plain);
   SearchTool Driver;
   // With other automata, the text is instrumented for them.

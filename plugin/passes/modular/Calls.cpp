@@ -3,6 +3,7 @@
 
 #include "analysis/effects/CallGraph.h"
 #include "analysis/effects/LibraryCalls.h"
+#include "passes/link/TaskIdioms.h"
 #include "passes/modular/Structure.h"
 #include "support/Compat.h"
 #include "support/Types.h"
@@ -22,7 +23,8 @@ static bool isInSystemHeader(const FunctionDecl &F) {
 CallStructure::CallStructure(Program &P, UnitCFAs &Unit,
                              const FunctionDecl *Entry)
     : P(P), Unit(Unit),
-      IsClosed(Entry && Entry->isMain() && !hasOtherUnits(P.Context)) {
+      IsClosed(Entry && Entry->isMain() && !hasOtherUnits(P.Context)),
+      IsTask(isWrittenForVerifiers(P.Context)) {
   for (const UnitCFAs::Function &Each : Unit.Functions) {
     const FunctionDecl &F = *Each.Decl;
     const bool RunsUnasked =
@@ -78,14 +80,23 @@ bool runsCode(const Expr &E, const ASTContext &Context) {
 
 /// Returns true if evaluating the array bounds in \p T has side effects.
 static bool hasActiveBound(QualType T, const ASTContext &Context) {
-  for (; !T.isNull() && T->isVariablyModifiedType();
-       T = T->isArrayType() ? Context.getAsArrayType(T)->getElementType()
-                            : T->getPointeeType())
-    if (const auto *Array = Context.getAsVariableArrayType(T);
-        Array && Array->getSizeExpr() &&
-        runsCode(*Array->getSizeExpr(), Context))
-      return true;
-  return false;
+  if (T.isNull() || !T->isVariablyModifiedType())
+    return false;
+  if (const auto *Of = dyn_cast<TypeOfExprType>(T);
+      Of && runsCode(*Of->getUnderlyingExpr(), Context))
+    return true;
+  if (const QualType Plainer = T.getSingleStepDesugaredType(Context);
+      Plainer != T)
+    return hasActiveBound(Plainer, Context);
+  if (const auto *Array = dyn_cast<VariableArrayType>(T);
+      Array && Array->getSizeExpr() && runsCode(*Array->getSizeExpr(), Context))
+    return true;
+  return hasActiveBound(
+      isa<ArrayType>(T)      ? cast<ArrayType>(T)->getElementType()
+      : isa<FunctionType>(T) ? cast<FunctionType>(T)->getReturnType()
+      : isa<AtomicType>(T)   ? cast<AtomicType>(T)->getValueType()
+                             : T->getPointeeType(),
+      Context);
 }
 
 static bool hasHiddenCode(const Decl &D) {
@@ -188,6 +199,9 @@ Target CallStructure::classify(Function &F, const CallExpr &Call) {
     return classifyExternal(F, Call, *Named);
   if (Graph.isFunction(N)) {
     const FunctionDecl &Definition = *Unit.Functions[N].Decl;
+    if (Definition.isExternallyVisible() && Definition.isInlined() &&
+        !Definition.isInlineDefinitionExternallyVisible())
+      F.Replaceable.insert(Definition.getNameAsString());
     if (Definition.isWeak()) {
       F.Problems.emplace_back(Call.getBeginLoc(),
                               "the linker may replace this callee");
@@ -223,12 +237,15 @@ Target CallStructure::classifyExternal(Function &F, const CallExpr &Call,
   if (isAlias(Callee) || hasSignificantAsmLabel(Callee) || !llvm::isASCII(Name))
     return Object("the callee of this call is unknown");
   // A name such as `warn` may also belong to another unit.
-  if (CallTargets::mayCallBack(Callee) && !isKnown(Name) &&
+  if (CallTargets::mayCallBack(Callee) && !isUserSpecified(Name) &&
       !isProgramEnd(Name) &&
-      !(isInTable(Name) && (isNamed(Name) || isInSystemHeader(Callee)))) {
+      !(isInTable(Name) && (IsTask || isInSystemHeader(Callee) ||
+                            compat::startsWith(Name, "__")))) {
     F.Foreign.insert(Name);
     return {};
   }
+  if (!IsClosed && !compat::startsWith(Name, "__"))
+    F.Replaceable.insert(Name);
   if (has(Callee, Trait::WaitsIndefinitely) ||
       has(Callee, Trait::IsInThreadLibrary))
     return Object(Name + "() may wait forever");

@@ -257,8 +257,12 @@ public:
     };
     const std::vector<unsigned> Inputs = numericInputs();
     size_t Outputs = 0;
-    for (const unsigned X : Code.Cells) {
-      if (!Code.Places[X].IsAssigned || ++Outputs > MaxOutputs)
+    for (const auto &[Index, Cell] : llvm::zip(Code.Cells, F.Face.Cells)) {
+      const unsigned X = Index;
+      // Of many cells that may be havocked, none is likely to be restored.
+      if (!Cell.IsWritten ||
+          (Cell.IsErratic && Code.Cells.size() > MaxOutputs) ||
+          ++Outputs > MaxOutputs)
         continue;
       for (const char *Op : {">=", ">", "<=", "<", "=="})
         AddForOutcomes(relation(now(X), Op, old(X)));

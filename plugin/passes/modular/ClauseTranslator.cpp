@@ -126,6 +126,8 @@ private:
         ((Name == "at" && Label == "LoopEntry") ||
          (IsUnary && (Name == "old" || Name == "__CPROVER_loop_entry"))))
       return translate(*E.Operands[1], Atom::OnLoopEntry);
+    if (IsUnary && E.Operands[0]->Parenthesized)
+      return cast(Name, translate(*E.Operands[1]));
     if (Loop && Name == "at" && Label == "Pre")
       return translate(*E.Operands[1], Atom::OnCall);
     return fail("the expression calls a function");
@@ -249,7 +251,10 @@ Expected<Clause> translateClause(StringRef Text, bool IsMeasure,
       [](char C) { return C == '@' || !llvm::isPrint(C); }, ' ');
   SmallVector<StringRef> Words;
   llvm::SplitString(Shown, Words);
-  std::string Plain = Shown = llvm::join(Words, " ");
+  Shown = llvm::join(Words, " ");
+  // The tokens of a contract are those of C.
+  replaceAll(Shown, "== >", "==>");
+  std::string Plain = Shown;
   replaceAll(Plain, "==>", Implies);
   replaceAll(Plain, "\\at", "at");
   replaceAll(Plain, "\\old", "old");
@@ -257,7 +262,17 @@ Expected<Clause> translateClause(StringRef Text, bool IsMeasure,
   if (!E)
     return E.takeError();
   Translator Own(F, Loop, PP);
-  const Translator::Term T = Own.translate(**E);
+  Translator::Term T = Own.translate(**E);
+  // As in ACSL, a difference does not wrap around. Below zero, all values count as the least.
+  if (IsMeasure && T.IsUnsigned && (*E)->K == CExpr::Kind::Binary &&
+      (*E)->Text == "-") {
+    const CExpr &Bound = *(*E)->Operands[1];
+    T.Code =
+        "(" + Own.translate(*(*E)->Operands[0]).Code +
+        " >= " + Own.translate(Bound).Code + " ? " + T.Code +
+        (Bound.K == CExpr::Kind::Number && Bound.Text != "0" ? " + 1" : "") +
+        " : 0)";
+  }
   if (!Own.Problem.empty())
     return Fail(Own.Problem);
   return Clause{IsMeasure && !T.IsUnsigned ? "above(" + T.Code + ")" : T.Code,

@@ -133,7 +133,7 @@ Overlap Aliasing::overlap(const Location &A, const Location &B) const {
     return Overlap::No;
   if (!A.Root)
     return If(
-        !B.isDirect() || isExposed(*B.Root) ||
+        !B.isDirect() || B.Root == Errno || isExposed(*B.Root) ||
         (B.Root->hasGlobalStorage() &&
          A.Extent >= (B.Root == Input ? Reach::Everything : Reach::Shared)));
   if (A.Root == B.Root && A.Steps.size() == B.Steps.size() &&
@@ -142,6 +142,8 @@ Overlap Aliasing::overlap(const Location &A, const Location &B) const {
   if (!A.isDirect())
     return isBehindParameter(A) && isBehindParameter(B) ? Overlap::UnlessApart
                                                         : Overlap::Possible;
+  if (A.Root == Errno)
+    return If(!B.isDirect() && B.Size <= A.Size && !B.Steps.back().Offset);
   if (B.isDirect() || !isExposed(*A.Root))
     return Overlap::No;
   if (!isBehindParameter(B))

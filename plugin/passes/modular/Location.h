@@ -86,6 +86,8 @@ struct Aliasing {
   llvm::DenseSet<const clang::VarDecl *> Stable = {};
   const clang::VarDecl *Input =
       nullptr; ///< The ghost for the input that is left.
+  const clang::VarDecl *Errno =
+      nullptr; ///< Likewise for `errno`, which is only written.
   int64_t PointerSize = 8;
 
   bool isExposed(const clang::VarDecl &V) const {

@@ -3,7 +3,7 @@
 
 #include "analysis/effects/LibraryCalls.h"
 #include "passes/modular/Lowering.h"
-#include "support/Compat.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 
@@ -140,7 +140,8 @@ Value Lowering::libraryResult(const CallExpr &E, const Values &Arguments) {
   const std::string &Own = Result.Text;
   if (Is(Trait::MeasuresString) || Is(Trait::MeasuresWideString))
     Ensure("(u64)" + Own + " <= MAX_SIZE");
-  if ((Is(Trait::ReturnsAtMostArg3) || Is(Trait::CountsAtMostArg3)) && Has(2))
+  if ((Is(Trait::ReturnsAtMostArg3) || Is(Trait::CountsAtMostArg3)) && Has(2) &&
+      (!Is(Trait::TakesMessageFlags) || (Has(3) && Arguments[3].Constant == 0)))
     Ensure((Type.IsSigned || Is(Trait::CountsAtMostArg3)
                 ? "(i64)" + Own + " < 0 || "
                 : "") +
@@ -181,6 +182,18 @@ bool Lowering::consumesInput(const CallExpr &E, const Values &Arguments,
   return true;
 }
 
+/// Returns true if the stream of the output function \p Call may have a buffer in the program.
+static bool mayWriteToMemory(const CallExpr &Call) {
+  return llvm::any_of(Call.arguments(), [](const Expr *Argument) {
+    const auto *Named = declOf<VarDecl>(Argument->IgnoreParenImpCasts());
+    return Argument->getType()->isPointerType() &&
+           Argument->getType()->getPointeeType()->isRecordType() &&
+           !(Named && Named->hasExternalStorage() &&
+             Named->getASTContext().getSourceManager().isInSystemHeader(
+                 Named->getLocation()));
+  });
+}
+
 Value Lowering::callLibrary(const CallExpr &E, const Values &Arguments) {
   using Reach = Location::Reach;
   const FunctionDecl &Callee = *E.getDirectCallee();
@@ -211,10 +224,15 @@ Value Lowering::callLibrary(const CallExpr &E, const Values &Arguments) {
         clobber(Each.Target.whole());
     return Result;
   }
-  // A stream may write to a buffer of the program.
-  if (Effect == External::Output &&
-      namesAny(P.Context, Trait::OpensMemoryStream))
+  if (Effect == External::Output && (P.LendsBuffers || mayWriteToMemory(E)))
     clobber(Location());
+  if (!IsConstant && Effect != External::Fresh && Effect != External::Fills &&
+      !has(Callee, Trait::MeasuresString) &&
+      !has(Callee, Trait::ReturnsErrnoAddress)) {
+    Location Errno = Location::of(*P.Errno);
+    Errno.Size = sizeOf(Context.IntTy);
+    clobber(Errno);
+  }
   for (const LibraryAccess &Access : accessesOfLibraryCall(E)) {
     if (!Access.IsWrite)
       continue;

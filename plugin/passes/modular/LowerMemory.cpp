@@ -23,10 +23,14 @@ std::optional<unsigned> Lowering::placeOf(const Location &Where, Scalar Type) {
     return std::nullopt;
   std::vector<unsigned> &Candidates = PlacesByRoot[Where.Root];
   for (const unsigned I : Candidates)
-    if (const Place &Other = Code.Places[I];
+    if (Place &Other = Code.Places[I];
         Other.Is != Place::Address && Other.Where.Steps == Where.Steps &&
-        Other.Type.Bits == Type.Bits && Other.Type.IsSigned == Type.IsSigned)
+        Other.Type.Bits == Type.Bits && Other.Type.IsSigned == Type.IsSigned) {
+      // The same bytes may be reached through an array, and past its end through a cast.
+      if (Other.Where.Within != Where.Within)
+        Other.Where.Within.reset();
       return I;
+    }
   // An unrolled loop over an array would add a place for each element.
   constexpr size_t MaxPlacesPerRoot = 200;
   if (Candidates.size() > MaxPlacesPerRoot)
@@ -126,7 +130,7 @@ Lowering::LValue Lowering::lowerElement(const Expr &E, const Expr *Base,
   const Values Both = values(E, {Base, Index});
   const Value &Start = Both[0], &At = Both[1];
   if (!Base->getType()->isPointerType())
-    return {Location(), any(P.Pointer)};
+    return {Location::anywhere(Location::Reach::Shared), any(P.Pointer)};
   const Value Address = advance(Start, At, 1);
   LValue Element{Address.Target, convert(Address, P.Pointer)};
   if (!IsAccessed)
@@ -184,15 +188,14 @@ Lowering::LValue Lowering::lowerMember(const MemberExpr &E, bool IsAccessed) {
 
 Lowering::LValue Lowering::lvalue(const Expr *E, bool IsAccessed) {
   E = E->IgnoreParens();
-  LValue Found{Location(), any(P.Pointer)};
+  // An unknown form, such as a lane of a vector, may be part of any variable.
+  LValue Found{Location::anywhere(Location::Reach::Shared), any(P.Pointer)};
   const Expr *Pointer = operandOf(E, UO_Deref);
   const auto *Sum = dyn_cast_or_null<BinaryOperator>(
       Pointer ? Pointer->IgnoreParens() : nullptr);
   if (const auto *V = declOf<VarDecl>(E)) {
     // Another name may denote the same memory.
-    if (isAlias(*V) || findAttribute<AsmLabelAttr>(*V))
-      Found.Where = Location::anywhere(Location::Reach::Shared);
-    else
+    if (!isAlias(*V) && !findAttribute<AsmLabelAttr>(*V))
       Found = {Location::of(*V), IsAccessed && V->getType()->isScalarType()
                                      ? Found.Address
                                      : addressOf(*V)};
@@ -207,6 +210,7 @@ Lowering::LValue Lowering::lvalue(const Expr *E, bool IsAccessed) {
     Found = dereference(value(Pointer), IsAccessed);
   } else if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(E)) {
     value(Literal->getInitializer());
+    Found.Where = {};
     // A pointer from an earlier evaluation may still point to it.
     if (!IsAccessed)
       clobber(Location());

@@ -165,6 +165,7 @@ void Lowering::initialize(const Location &Where, const InitListExpr &List) {
 
 void Lowering::beginLoop(unsigned Index) {
   add({Node::Head, "", Index});
+  F.Loops[Index].Outer = OpenLoops;
   if (!F.Loops[Index].IsIrregular)
     OpenLoops.push_back(Index);
 }

@@ -36,6 +36,8 @@ public:
         Callee->IsOpen |= F->IsOpaque;
     for (Function *F : P.Functions) {
       markIntended(*F);
+      if (!J.Opts.ProvedLines.empty())
+        markPromising(*F);
       guessClauses(P, *F);
       if (F->IsRecursive && F == F->Component.front())
         guessRecursionMeasures(F->Component);
@@ -51,6 +53,7 @@ private:
     };
     Aliasing Known{IsExposed};
     Known.Input = P.Input;
+    Known.Errno = P.Errno;
     Known.PointerSize = P.Pointer.Bits / 8;
     std::set<unsigned> Captures = findEscapes(F, Calls, Known);
     Lowering(P, F, Calls, Known, *J.Tokens).run();
@@ -96,6 +99,47 @@ private:
     for (Function *F : Component) {
       lower(*F);
       forget(*F, F->Face);
+    }
+  }
+
+  /// Where the loop prover has failed, only the summary of a callee can help.
+  void markPromising(Function &F) const {
+    const ArrayRef<Node> Nodes = F.Code.Nodes;
+    for (const Node &Head : Nodes) {
+      if (Head.Is != Node::Head)
+        continue;
+      Cycle &L = F.Loops[Head.Index];
+      const ArrayRef<Node> Inside =
+          Nodes.drop_front(&Head - Nodes.data()).take_until([&](const Node &N) {
+            return N.Is == Node::Tail && N.Index == Head.Index;
+          });
+      const std::set<unsigned> Erratic = F.Code.findErratic(Inside);
+      const auto IsSteady = [&](std::optional<unsigned> I) {
+        return I && F.Code.Places[*I].IsTracked && !Erratic.count(*I);
+      };
+      const auto HasUsefulSummary = [&](const Node &N) {
+        if (N.Is != Node::Invoke ||
+            !F.Code.Calls[N.Index].Callee->Face.HasCycles)
+          return false;
+        const Call &Site = F.Code.Calls[N.Index];
+        return llvm::any_of(
+                   Site.Cells,
+                   [&](const Call::Cell &C) { return IsSteady(C.Target); }) ||
+               (IsSteady(Site.Result) &&
+                llvm::any_of(L.Modified,
+                             [&](unsigned I) {
+                               return IsSteady(I) &&
+                                      F.Code.Places[I].Is == Place::Variable &&
+                                      F.Code.Places[I].IsStepped;
+                             }) &&
+                Site.Callee->Code.Returned.size() < 2);
+      };
+      L.IsPromising =
+          llvm::any_of(Inside, HasUsefulSummary) ||
+          llvm::is_contained(
+              J.Opts.ProvedLines,
+              std::to_string(
+                  P.Context.getSourceManager().getPresumedLineNumber(L.At)));
     }
   }
 
@@ -167,7 +211,7 @@ extern "C" bool transverRunModule(Job &J) {
   if (!Entry && !Named.empty())
     return J.fail("no function '" + Named + "' is defined here" +
                   didYouMean(Nearest));
-  const bool IsClosed = Entry && Entry->isMain() && !Opts.ProvesAllFunctions &&
+  const bool IsClosed = Entry && Entry->isMain() && Opts.ProvedLines.empty() &&
                         !hasOtherUnits(Context);
   const bool MayBeWhole =
       (IsClosed || (Entry && !J.Models.Directory.empty())) &&

@@ -172,6 +172,7 @@ public:
 private:
   bool isSummarized() const { return Asked && Asked->Summarized.count(&F); }
   bool isConstrained() const { return Asked && Asked->Constrained.count(&F); }
+  bool isMeasured(const Cycle &L) const { return Asked->Measured.count(&L); }
   bool isUsed(const Clause &C, bool IsAsked) const {
     return C.IsChosen || IsAsked;
   }
@@ -254,7 +255,7 @@ private:
 
   /// Returns the measures to save and to compare.
   std::vector<unsigned> measuresOf(const Cycle &L) const {
-    if (!Asked || L.IsRanked || L.IsIntended)
+    if (!Asked || !isMeasured(L))
       return Asked || L.IsIntended ? std::vector<unsigned>() : L.Ranking;
     std::vector<unsigned> All(L.Measures.size());
     std::iota(All.begin(), All.end(), 0);
@@ -279,7 +280,7 @@ private:
   }
 
   void checkDecrease(const Cycle &L, const std::string &Step) {
-    if (L.IsIntended || (Asked && (L.IsRanked || L.IsIrregular)))
+    if (L.IsIntended || (Asked && !isMeasured(L)))
       return;
     if (Asked) {
       for (const unsigned I : measuresOf(L))
@@ -311,7 +312,7 @@ private:
   std::vector<const Clause *> invariantsOf(const Cycle &L) const {
     std::vector<const Clause *> All;
     for (const Clause &C : L.Invariants)
-      if (isUsed(C, Asked && Asked->HasInvariants))
+      if (isUsed(C, Asked && Asked->WithInvariants.count(&L)))
         All.push_back(&C);
     return All;
   }

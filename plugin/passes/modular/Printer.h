@@ -11,7 +11,7 @@ namespace transver::modular {
 /// The candidates that a request to the search contains (shared/sketch/ClauseProtocol.h).
 struct Round {
   llvm::SetVector<const Function *> Checked;
-  bool HasInvariants = false;
+  llvm::DenseSet<const Cycle *> Measured, WithInvariants;
   /// Subsets of Checked. All callers of the second must be checked too.
   llvm::DenseSet<const Function *> Summarized, Constrained;
   bool HasSmallArrays = false;
@@ -59,7 +59,8 @@ private:
 enum class Reader {
   Search, ///< See shared/sketch/ClauseProtocol.h.
   Any, ///< Macros name each failure for CBMC, and call `reach_error` otherwise.
-  Verifier ///< No macros, and `reach_error` is left to the verifier.
+  Plain, ///< No macros: a failure calls `reach_error`, which fails an assertion.
+  Verifier ///< Likewise, but `reach_error` is left to the verifier.
 };
 /// Returns the types and helpers that \p Text uses.
 std::string writePrologue(const Program &P, llvm::StringRef Text, Reader For);

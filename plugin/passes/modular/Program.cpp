@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/modular/Program.h"
+#include "support/Library.h"
 #include "support/Types.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Regex.h"
@@ -125,6 +126,28 @@ unsigned Function::Body::add(Place::Kind Is, Scalar Type, Location Where) {
   return Places.size() - 1;
 }
 
+std::set<unsigned> Function::Body::findErratic(ArrayRef<Node> Within) const {
+  std::set<unsigned> Erratic;
+  bool Leaves = false;
+  for (const Node &N : llvm::reverse(Within)) {
+    if (N.Is == Node::Jump || N.Is == Node::Stop || N.Is == Node::End ||
+        N.Is == Node::Else || N.Is == Node::If)
+      Leaves =
+          &N != &Nodes.back() && (N.Is == Node::Jump || N.Is == Node::Stop);
+    if (Leaves)
+      continue;
+    for (const auto &[I, How] : N.Havocs)
+      if (How == Overlap::Possible)
+        Erratic.insert(I);
+    if (N.Is == Node::Invoke)
+      for (const auto &[Own, Theirs] :
+           llvm::zip(Calls[N.Index].Cells, Calls[N.Index].Callee->Face.Cells))
+        if (Own.Target && Theirs.IsErratic)
+          Erratic.insert(*Own.Target);
+  }
+  return Erratic;
+}
+
 void Function::Body::keepWeightiest(std::vector<unsigned> &All,
                                     size_t Count) const {
   llvm::sort(All, [&](unsigned A, unsigned B) {
@@ -143,11 +166,18 @@ std::vector<unsigned> Function::Body::inputs() const {
   return All;
 }
 
+static const VarDecl *makeGhost(ASTContext &Context, StringRef Name,
+                                QualType Type) {
+  return VarDecl::Create(Context, Context.getTranslationUnitDecl(), {}, {},
+                         &Context.Idents.get(Name), Type, nullptr, SC_Static);
+}
+
 Program::Program(ASTContext &Context)
     : Context(Context),
-      Input(VarDecl::Create(Context, Context.getTranslationUnitDecl(), {}, {},
-                            &Context.Idents.get("input_left"),
-                            Context.UnsignedLongLongTy, nullptr, SC_Static)),
-      Pointer(Scalar::of(Context.VoidPtrTy, Context)) {}
+      Input(makeGhost(Context, "input_left", Context.UnsignedLongLongTy)),
+      Errno(makeGhost(Context, "errno", Context.IntTy)),
+      Pointer(Scalar::of(Context.VoidPtrTy, Context)),
+      LendsBuffers(namesAny(Context, Trait::OpensMemoryStream) ||
+                   namesAny(Context, Trait::LendsBuffer)) {}
 
 } // namespace transver::modular

@@ -120,6 +120,9 @@ struct Cycle {
   bool IsIntended = false;  ///< The user says that it need not end.
   unsigned Id = 0;          ///< Shared by the functions of a recursion.
   std::string Tag = {};     ///< Unique in the function.
+  /// Whether more than measures are tried. `transver check` spares the search the hopeless loops.
+  bool IsPromising = true;
+  std::vector<unsigned> Outer = {};        ///< The loops around it.
   llvm::SetVector<unsigned> Modified = {}; ///< Tracked places.
   std::vector<Clause> Invariants = {};
   std::vector<Clause> Measures = {}; ///< Each Code has the type `u64`.
@@ -150,6 +153,7 @@ struct Interface {
     Location Where;
     Scalar Type;
     bool IsWritten;
+    bool IsErratic; ///< See Function::Body::findErratic().
     bool operator==(const Cell &Other) const {
       return Where == Other.Where && IsWritten == Other.IsWritten &&
              Type.name() == Other.Type.name();
@@ -217,6 +221,8 @@ struct Function {
   llvm::SetVector<Function *> Callees;
   std::set<std::string>
       Foreign; ///< The functions of other units that it calls.
+  /// The library functions and inline definitions that another unit may define instead.
+  std::set<std::string> Replaceable;
   /// Why it may not return even if its loops and callees do.
   std::vector<std::pair<clang::SourceLocation, std::string>> Problems;
   /// The functions that call each other with it, including itself.
@@ -248,6 +254,8 @@ struct Function {
 
     /// Adds a place with a unique name that resembles \p Text.
     unsigned add(Place::Kind Is, Scalar Type, Location Where);
+    /// Returns the places that the nodes \p Within may havoc, other than on a way out.
+    std::set<unsigned> findErratic(llvm::ArrayRef<Node> Within) const;
     /// Keeps at most \p Count of the places \p All, and sorts them.
     void keepWeightiest(std::vector<unsigned> &All, size_t Count) const;
     /// Returns the tracked places whose values a caller passes.
@@ -260,10 +268,12 @@ struct Program {
 
   clang::ASTContext &Context;
   std::deque<Function> Storage;
-  std::vector<Function *> Functions; ///< Callees come first.
-  std::vector<Function *> Roots;     ///< Those that must end.
-  const clang::VarDecl *Input;       ///< See Aliasing::Input.
+  std::vector<Function *> Functions;   ///< Callees come first.
+  std::vector<Function *> Roots;       ///< Those that must end.
+  const clang::VarDecl *Input, *Errno; ///< See Aliasing.
   Scalar Pointer;
+  bool
+      LendsBuffers; ///< Even a standard stream may write to the memory of the program.
   /// The clause that no array has more than 2^30 elements. It is never asserted.
   Clause SmallArrays{"1", "", Clause::Guess, {}, 1};
   unsigned NextId = 2;

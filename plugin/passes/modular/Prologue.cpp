@@ -37,6 +37,11 @@ static void ASSUME(_Bool condition) { if (!condition) abort(); }
 static void STOP(void) { abort(); }
 )";
 
+constexpr char FailingError[] =
+    R"(void __assert_fail(const char *, const char *, unsigned, const char *);
+void reach_error(void) { __assert_fail("0", "", 0, "reach_error"); }
+)";
+
 /// The operators whose result is arbitrary where C leaves it undefined. In a body, {0} is the
 /// type, {1} its greatest value and {2} its width.
 struct Helper {
@@ -108,6 +113,8 @@ std::string writePrologue(const Program &P, StringRef Text, Reader For) {
   std::string Prologue = For == Reader::Search ? SearchInterface
                          : For == Reader::Any  ? MacroInterface
                                                : FunctionInterface;
+  if (For == Reader::Plain)
+    Prologue += FailingError;
   const TypeName &Word = Types[P.Pointer.Bits == 64 ? 8 : 6];
   SmallVector<TypeName> All(std::begin(Types), std::end(Types));
   All.push_back({"address", Word.Spelling, Word.Input});
@@ -129,7 +136,7 @@ std::string writePrologue(const Program &P, StringRef Text, Reader For) {
   for (const auto &[Name, Value] :
        {std::pair("MAX_SIZE", P.maxSize()), {"MAX_ADDRESS", P.maxAddress()}})
     if (Uses(Name))
-      Prologue += llvm::formatv(For == Reader::Verifier
+      Prologue += llvm::formatv(For >= Reader::Plain
                                     ? "static const long long {0} = {1:x}ll;\n"
                                     : "#define {0} {1:x}ll\n",
                                 Name, Value);

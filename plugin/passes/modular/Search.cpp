@@ -13,6 +13,7 @@ namespace {
 
 /// How many calls away a summary or a precondition may be.
 constexpr unsigned MaxSummaryDepth = 8, MaxCallerDepth = 3;
+constexpr size_t FewLoops = 4, MaxSummarizedSize = 600;
 
 void forEachCycle(Function &F, llvm::function_ref<void(Cycle &)> Visit) {
   llvm::for_each(F.Loops, Visit);
@@ -44,19 +45,27 @@ public:
   /// Level 0 has measures alone, 1 adds invariants and summaries, and 2 the rest.
   Round plan(unsigned Level) {
     R = {};
-    R.HasInvariants = Level > 0;
     R.HasSmallArrays = Level > 1;
     Depths.clear();
     for (Function *F : P.Functions) {
-      bool IsOpen = false, IsAnnotated = false;
+      if (llvm::any_of(F->Component,
+                       [](const Function *Each) { return Each->IsOpaque; }) ||
+          (Level > 1 && !hasMoreToTry(*F)))
+        continue;
+      bool IsOpen = false;
       forEachCycle(*F, [&](Cycle &L) {
-        IsOpen |= !L.IsRanked && !L.IsIrregular && !L.IsIntended;
-        IsAnnotated |= llvm::any_of(
+        const bool IsAnnotated = llvm::any_of(
             llvm::concat<Clause>(L.Measures, L.Invariants), isGiven);
+        if (L.IsRanked || L.IsIrregular || L.IsIntended ||
+            (Level ? !L.IsPromising : IsAnnotated))
+          return;
+        IsOpen = true;
+        for (const Function *Member : F->Component)
+          R.Measured.insert(L.Head ? &L : &Member->Recursion);
+        if (Level)
+          addInvariants(*F, &L, Level);
       });
-      if (!IsOpen || (IsAnnotated && !Level) ||
-          llvm::any_of(F->Component,
-                       [](const Function *Each) { return Each->IsOpaque; }))
+      if (!IsOpen)
         continue;
       check(*F);
       if (Level)
@@ -77,6 +86,29 @@ private:
     R.Checked.insert(F.Component.begin(), F.Component.end());
   }
 
+  static bool hasMoreToTry(const Function &F) {
+    return !F.IsOpen ||
+           (F.Loops.size() > FewLoops && F.Loops.size() <= 2 * FewLoops) ||
+           llvm::any_of(F.Code.Nodes, [&](const Node &N) {
+             return N.Is == Node::Invoke
+                        ? !F.Code.Calls[N.Index].Callee->IsOpen
+                        : N.Is == Node::Assume &&
+                              F.Code.Assumptions[N.Index].NeedsSmallArrays;
+           });
+  }
+
+  /// Of a function with many loops, only those in a nest with \p Open get candidates.
+  void addInvariants(const Function &F, const Cycle *Open, unsigned Level) {
+    const auto Contains = [&](const Cycle *Outer, const Cycle *Inner) {
+      return Outer->Head &&
+             llvm::is_contained(Inner->Outer, Outer - F.Loops.data());
+    };
+    for (const Cycle &L : F.Loops)
+      if (F.Loops.size() <= Level * FewLoops ||
+          (Open && (&L == Open || Contains(&L, Open) || Contains(Open, &L))))
+        R.WithInvariants.insert(&L);
+  }
+
   void summarizeCallees(const Function &F, unsigned Depth) {
     if (Depths[&F] >= Depth)
       return;
@@ -95,7 +127,10 @@ private:
                  llvm::any_of(Site.Cells, [&](const Call::Cell &C) {
                    return Matters(C.Target);
                  })) {
+        if (Site.Callee->Code.Size > MaxSummarizedSize)
+          continue;
         check(*Site.Callee);
+        addInvariants(*Site.Callee, nullptr, 2);
         R.Summarized.insert(Site.Callee);
         summarizeCallees(*Site.Callee, Depth - 1);
       }
@@ -114,6 +149,7 @@ private:
       if (Caller->IsInlined && !Caller->IsOpen)
         continue;
       check(*Caller);
+      addInvariants(*Caller, nullptr, 1);
       summarizeCallees(*Caller, 2);
       constrain(*Caller, Depth - 1);
     }

@@ -116,7 +116,7 @@ private:
     if (Face.Writes.size() > MaxWrites)
       for (const Location &L : std::exchange(Face.Writes, {}))
         Insert(L.Steps.size() == 2 && isa<ParmVarDecl>(L.Root) ? L.whole()
-               : !L.Root || L.Root == Known.Input              ? L
+               : !L.Root || L.Root == Known.Input || L.Root == Known.Errno ? L
                : L.isDirect() ? Location::anywhere(Location::Reach::Shared)
                               : Location());
   }
@@ -274,11 +274,13 @@ private:
   }
 
   void addCells() {
+    const std::set<unsigned> Erratic = Code.findErratic(Code.Nodes);
     for (const unsigned I : Cells)
       if (const Place &Each = Code.Places[I];
           Each.IsTracked && Known.isVisible(Each.Where)) {
         Code.Cells.push_back(I);
-        Face.Cells.push_back({Each.Where, Each.Type, Each.IsAssigned});
+        Face.Cells.push_back(
+            {Each.Where, Each.Type, Each.IsAssigned, Erratic.count(I) > 0});
       }
   }
 

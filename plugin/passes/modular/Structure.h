@@ -44,6 +44,7 @@ private:
   Program &P;
   UnitCFAs &Unit;
   bool IsClosed; ///< All code that runs starts from the unit's `main`.
+  bool IsTask;   ///< It declares the C library itself.
   llvm::DenseMap<const clang::FunctionDecl *, Function *> ByDecl;
   llvm::DenseMap<const clang::CallExpr *, Target> Targets;
   /// The calls for which no ranking function can be checked.

@@ -16,7 +16,8 @@ using namespace clang;
 namespace transver::modular {
 namespace {
 
-constexpr char EndsPrefix[] = "__transver_ends_";
+constexpr char EndsPrefix[] = "__transver_ends_",
+               DefinesPrefix[] = "__transver_defines_";
 
 /// Writes the functions that run the checks. For each function that other units may call,
 /// one of them stands for the claim that it ends.
@@ -59,8 +60,8 @@ public:
       for (const Function *F : First->Component) {
         Names[F] = Own.empty() ? "" : Name + "();";
         if (F->IsExported)
-          Text += "void " + (EndsPrefix + F->Name) + "(void) { " + Names[F] +
-                  " }\n";
+          Text += "int " + (DefinesPrefix + F->Name) + " = 1; void " +
+                  (EndsPrefix + F->Name) + "(void) { " + Names[F] + " }\n";
       }
     }
     return "\n" + Foreign + Text + (Entry == "main" ? "int " : "void ") +
@@ -69,6 +70,15 @@ public:
   }
 
 private:
+  /// CBMC would not let a definition override a weak function, but it merges variables.
+  std::string callIfDefined(const std::string &Name) {
+    if (Declared.insert(Name).second)
+      Foreign += "__attribute__((weak)) int " + (DefinesPrefix + Name) +
+                 "; __attribute__((weak)) void " + (EndsPrefix + Name) +
+                 "(void);\n";
+    return "if (" + (DefinesPrefix + Name) + ") " + (EndsPrefix + Name) + "();";
+  }
+
   std::string obligationsOf(const Function &F, bool CallsCallees) {
     std::string Text;
     const auto Fail = [&](SourceLocation At, const Twine &Claim) {
@@ -78,15 +88,15 @@ private:
       Text += "  if (any_truth()) { check_" + F.Name + "(); STOP(); }\n";
     for (const auto &[At, Problem] : F.Problems)
       Text += "  " + Fail(At, Problem) + "\n";
-    for (const std::string &Name : F.Foreign) {
-      const std::string Missing = Fail(
-          F.Decl.getLocation(),
-          Name + "() ends (append the output of the file that defines it)");
-      if (MayLink && Declared.insert(Name).second)
-        Foreign += "__attribute__((weak)) void " + (EndsPrefix + Name) +
-                   "(void) { " + Missing + " }\n";
-      Text += "  " + (MayLink ? EndsPrefix + Name + "();" : Missing) + "\n";
-    }
+    for (const std::string &Name : F.Foreign)
+      Text +=
+          "  " + (MayLink ? callIfDefined(Name) + " else " : "") +
+          Fail(F.Decl.getLocation(),
+               Name +
+                   "() ends (append the output of the file that defines it)") +
+          "\n";
+    for (const std::string &Name : F.Replaceable)
+      Text += MayLink ? "  " + callIfDefined(Name) + "\n" : "";
     for (const Function *Callee : F.Callees)
       if (CallsCallees && !Names[Callee].empty())
         Text += "  " + Names[Callee] + "\n";
@@ -228,7 +238,9 @@ std::string writeTask(const Program &P, const Job &J,
       EntryWriter(Functions, Opts.mayUseMacros()).write(P, Start);
   return (Opts.IsStandalone ? writeComment(P, J, Entry, Start) : "") +
          writePrologue(P, Text,
-                       Opts.mayUseMacros() ? Reader::Any : Reader::Verifier) +
+                       Opts.mayUseMacros() ? Reader::Any
+                       : Opts.IsStandalone ? Reader::Plain
+                                           : Reader::Verifier) +
          Text;
 }
 

@@ -9,7 +9,7 @@ endif()
 cmake_path(GET ASAN PARENT_PATH RUNTIMES)
 
 add_library(sanitizer-options SHARED options.c)
-foreach(target automaton api driver plugin-hot transver-plugin transver-shapes transver-harness)
+foreach(target automaton api driver plugin-hot transver-plugin transver-shapes transver-harness transver-modular)
   # LLVM may lack RTTI, which the checks of vptr and function need.
   target_compile_options(${target} PRIVATE -fsanitize=address,undefined -fno-sanitize=vptr,function -fno-sanitize-recover=all)
 endforeach()

@@ -8,7 +8,7 @@ set(STATIC_CLANG ${BIN}/clang PARENT_SCOPE)
 add_dependencies(unit-tests static-clang)
 
 # The plugin also uses parts of the libraries that Clang itself does not.
-set(MODULES transver-plugin transver-shapes transver-harness)
+set(MODULES transver-plugin transver-shapes transver-harness transver-modular)
 list(TRANSFORM MODULES REPLACE "(.+)" "$<TARGET_FILE:\\1>" OUTPUT_VARIABLE FILES)
 set(IMPORTS ${CMAKE_CURRENT_BINARY_DIR}/imports)
 add_custom_command(OUTPUT ${IMPORTS}

@@ -21,6 +21,9 @@ constexpr std::chrono::seconds TimeForCheck{10};
 struct UnitProof {
   const ListedUnit *Unit;
   std::string File;
+  std::vector<std::string> Options = {"termination",
+                                      "loop-abstraction=induction",
+                                      "standalone=yes", "confirm=0"};
   std::vector<reported::CutPoint> Cycles = {};
   /// For each check that CBMC has finished, the claims of the search that it refutes.
   std::map<std::string, std::optional<std::vector<std::string>>> Refuted = {};
@@ -48,13 +51,13 @@ bool mayBeRevised(const LoopResult &L) {
 void writeProof(UnitProof &Proof, const CheckRequest &Request,
                 Clock::time_point Deadline) {
   const Compilation &Source = Proof.Unit->Source;
+  Proof.Options.insert(Proof.Options.end(), {"output=" + Proof.File,
+                                             "report=" + Proof.File + ".json"});
   std::vector<std::string> Command;
   if (isOver(Deadline) ||
-      !clangCommand(
-          Source.Clang,
-          {"termination", "loop-abstraction=induction", "all-functions=yes",
-           "output=" + Proof.File, "report=" + Proof.File + ".json"},
-          withInput(Source, {"-fsyntax-only", "-w", "-D__NO_CTYPE"}), Command))
+      !clangCommand(clangPath(Source.Clang), Proof.Options,
+                    withInput(Source, {"-fsyntax-only", "-w", "-D__NO_CTYPE"}),
+                    Command))
     return;
   runProcess(Command, "", Proof.File + ".log", {Deadline, Request.Memory},
              {"TMPDIR=" + sys::path::parent_path(Proof.File).str()});
@@ -76,7 +79,8 @@ runCheck(StringRef CBMC, const UnitProof &Proof, const std::string &Check,
       "", Log,
       {std::min(Deadline, Clock::now() + TimeForCheck), Request.Memory});
   const std::string Text = readRegularFile(Log);
-  if (readCBMCVerdict(E, Text) == ToolVerdict::None)
+  if (readCBMCVerdict(E, Text) == ToolVerdict::None ||
+      !StringRef(Text).contains(": termination: "))
     return std::nullopt;
   std::vector<std::string> Failures;
   // The ranking functions of other loops are not assumed anywhere.
@@ -142,9 +146,15 @@ bool confirmLoops(const CheckRequest &Request,
             if (mayBeRevised(L) && !(CBMC.empty() && L.isRanked()))
               Visit(*F, L);
       };
-  ForEachLoop([&](const CheckedFunction &F, LoopResult &) {
-    Proofs.insert(
-        {F.Unit, {F.Unit, Dir.file("proof" + utostr(Proofs.size()) + ".c")}});
+  ForEachLoop([&](const CheckedFunction &F, LoopResult &L) {
+    const auto Own =
+        Proofs
+            .insert(
+                {F.Unit,
+                 {F.Unit, Dir.file("proof" + utostr(Proofs.size()) + ".c")}})
+            .first;
+    if (L.isRanked())
+      Own->second.Options.push_back("confirm=" + utostr(L.Where.Line));
   });
   // Each unit is finished in turn, so that some are if the time runs out.
   inParallel(Proofs.size(), Request.jobs(), [&](size_t I) {

@@ -50,8 +50,9 @@ std::string digestOfBuild() {
       modificationStamp(sys::path::parent_path(runtimeDirectory()));
   for (const StringRef Name :
        {"libtransver-core.so", "libtransver-harness.so",
-        "libtransver-shapes.so", "libtransver_rt.a", "libtransver_fuzz.a",
-        "libtransver_supervisor.a", "transver-loop-prover"})
+        "libtransver-modular.so", "libtransver-shapes.so", "libtransver_rt.a",
+        "libtransver_fuzz.a", "libtransver_supervisor.a",
+        "transver-loop-prover"})
     Stamp += modificationStamp(besideDriver(Name));
   for (const std::string &Dir : automataDirectories(DriverPath))
     Stamp += modificationStamp(realPath(Dir));

@@ -15,8 +15,8 @@ namespace transver::loops {
 namespace {
 
 /// Z3's resource limits for a query, and for all queries about a function or a cycle.
-constexpr unsigned MaxWorkForQuery = 300000, MaxWorkForFunction = 3000000,
-                   MaxWorkForCycle = 1000000;
+constexpr unsigned MaxWorkForQuery = 200000, MaxWorkForFunction = 2000000,
+                   MaxWorkForCycle = 500000;
 
 using Point = Obligations::Point;
 
@@ -242,6 +242,8 @@ private:
         const auto Order =
             findShortRanking(with({Repeats}, Available),
                              ArrayRef<Measure>(Measures).take_front(Count));
+        if (!Order && Z.isOutOfWork())
+          break;
         if (!Order)
           continue;
         Z.limitTotalWork(MaxWorkForCycle);
