@@ -541,6 +541,33 @@ static bool hasOption(ArrayRef<Clause> All) {
                       [](const Clause &C) { return C.From == Clause::Option; });
 }
 
+/// Returns false if \p L ends at once, or else only at an invalid access. That counts as a hang.
+static bool hasMovingExit(const Function &F, const Cycle &L) {
+  std::vector<bool> Tests;
+  bool Jumps = false, Varies = false;
+  for (const Node &N : F.Code.nodesOf(&L - F.Loops.data())) {
+    if (N.Is == Node::If || N.Is == Node::Switch) {
+      bool Own = StringRef(N.Text).contains("any_") ||
+                 StringRef(N.Text).contains("between(");
+      forEachAtom(N.Text, [&](Atom A) {
+        Own |= !F.Code.Places[A.Place].IsTracked || L.Modified.count(A.Place);
+      });
+      Tests.push_back(Own);
+      Varies |= Own;
+    }
+    if (N.Is == Node::End && !Tests.empty())
+      Tests.pop_back();
+    if ((N.Is == Node::Back && &F.Loops[N.Index] == &L &&
+         llvm::is_contained(Tests, true)) ||
+        (N.Is == Node::Invoke && F.Code.Calls[N.Index].Callee->Face.MayStop))
+      return true;
+    Jumps |= N.Is == Node::Jump || N.Is == Node::Stop ||
+             (N.Is == Node::Back && &F.Loops[N.Index] != &L &&
+              llvm::is_contained(L.Outer, N.Index));
+  }
+  return Jumps && Varies;
+}
+
 void guessClauses(Program &P, Function &F) {
   const Guesser Templates(F);
   const auto Number = [&](std::vector<Clause> &All) {
@@ -551,7 +578,7 @@ void guessClauses(Program &P, Function &F) {
     L.Id = P.NextId++;
     if (L.IsIrregular || F.IsOpaque)
       continue;
-    if (!hasOption(L.Measures))
+    if (!hasOption(L.Measures) && hasMovingExit(F, L))
       Templates.addMeasures(L);
     Templates.addInvariants(L);
     Number(L.Invariants);

@@ -104,15 +104,8 @@ private:
 
   /// Where the loop prover has failed, only the summary of a callee can help.
   void markPromising(Function &F) const {
-    const ArrayRef<Node> Nodes = F.Code.Nodes;
-    for (const Node &Head : Nodes) {
-      if (Head.Is != Node::Head)
-        continue;
-      Cycle &L = F.Loops[Head.Index];
-      const ArrayRef<Node> Inside =
-          Nodes.drop_front(&Head - Nodes.data()).take_until([&](const Node &N) {
-            return N.Is == Node::Tail && N.Index == Head.Index;
-          });
+    for (Cycle &L : F.Loops) {
+      const ArrayRef<Node> Inside = F.Code.nodesOf(&L - F.Loops.data());
       const std::set<unsigned> Erratic = F.Code.findErratic(Inside);
       const auto IsSteady = [&](std::optional<unsigned> I) {
         return I && F.Code.Places[*I].IsTracked && !Erratic.count(*I);

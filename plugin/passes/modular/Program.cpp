@@ -126,6 +126,15 @@ unsigned Function::Body::add(Place::Kind Is, Scalar Type, Location Where) {
   return Places.size() - 1;
 }
 
+ArrayRef<Node> Function::Body::nodesOf(unsigned Index) const {
+  return ArrayRef<Node>(Nodes)
+      .drop_until(
+          [&](const Node &N) { return N.Is == Node::Head && N.Index == Index; })
+      .take_until([&](const Node &N) {
+        return N.Is == Node::Tail && N.Index == Index;
+      });
+}
+
 std::set<unsigned> Function::Body::findErratic(ArrayRef<Node> Within) const {
   std::set<unsigned> Erratic;
   bool Leaves = false;

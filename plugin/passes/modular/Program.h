@@ -254,6 +254,8 @@ struct Function {
 
     /// Adds a place with a unique name that resembles \p Text.
     unsigned add(Place::Kind Is, Scalar Type, Location Where);
+    /// Returns the nodes of the loop \p Index.
+    llvm::ArrayRef<Node> nodesOf(unsigned Index) const;
     /// Returns the places that the nodes \p Within may havoc, other than on a way out.
     std::set<unsigned> findErratic(llvm::ArrayRef<Node> Within) const;
     /// Keeps at most \p Count of the places \p All, and sorts them.

@@ -180,7 +180,6 @@ private:
     case Node::Switch:
     case Node::Else:
     case Node::End:
-    case Node::Tail:
       return false;
     case Node::Label:
       return UsedLabels.count(N.Text) || N.Text == "default" ||

@@ -410,3 +410,13 @@ void hang_call_in_typeof(int n) {
 }
 
 void hang_bound_in_result_type(int n) { int (*(*f)(void))[spin(n) + 1]; }
+
+// Only an invalid access ends these.
+void hang_no_exit(int *p) {
+  for (;; p++)
+    *p = 0;
+}
+void hang_fixed_exit(int *p, int n) {
+  while (n)
+    *p++ = 0;
+}

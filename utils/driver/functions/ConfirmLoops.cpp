@@ -112,7 +112,8 @@ void revise(LoopResult &L, ArrayRef<const reported::CutPoint *> Cycles,
     L.Second = IsChecked  ? LoopResult::Confirmed
                : Confirms ? LoopResult::Unconfirmed
                           : L.Second;
-  } else if (Confirms ? IsChecked : !Cycles.empty()) {
+  } else if (!Cycles.empty() && Cycles[0]->Checks.size() > 1 &&
+             (IsChecked || !Confirms)) {
     L = {LoopResult::Proved,
          L.IsRecursion,
          L.Where,
