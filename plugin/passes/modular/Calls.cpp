@@ -10,6 +10,7 @@
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "weave/unit/OtherUnits.h"
+#include "clang/AST/StmtOpenMP.h"
 
 using namespace clang;
 

@@ -570,6 +570,7 @@ static bool hasMovingExit(const Function &F, const Cycle &L) {
 
 void guessClauses(Program &P, Function &F) {
   const Guesser Templates(F);
+  F.SmallArrays.Id = P.NextId++;
   const auto Number = [&](std::vector<Clause> &All) {
     for (Clause &C : All)
       C.Id = P.NextId++;

@@ -90,7 +90,7 @@ private:
   Term number(StringRef Text) {
     uint64_t N = 0;
     if (Text.size() == 3 && Text[0] == '\'')
-      N = Text[1];
+      N = static_cast<unsigned char>(Text[1]);
     else if (Text.rtrim("uUlL").getAsInteger(0, N))
       return fail("'" + Text + "' is not an integer");
     return {std::to_string(N) + (N > INT64_MAX ? "ull" : "ll"), N > INT64_MAX};

@@ -13,6 +13,7 @@
 #define TRANSVER_PASSES_MODULAR_LOCATION_H
 
 #include "clang/AST/Decl.h"
+#include "llvm/ADT/DenseSet.h"
 #include <optional>
 
 namespace transver::modular {

@@ -4,6 +4,7 @@
 #include "analysis/effects/LibraryCalls.h"
 #include "passes/modular/Lowering.h"
 #include "support/ast/Children.h"
+#include "clang/Basic/Builtins.h"
 
 using namespace clang;
 

@@ -129,8 +129,8 @@ Value Lowering::lowerUnary(const UnaryOperator &E) {
     Address.Target.Within.reset();
     return Address;
   }
-  const Value V = E.getOpcode() == UO_LNot ? condition(E.getSubExpr())
-                                           : value(E.getSubExpr());
+  Value V = E.getOpcode() == UO_LNot ? condition(E.getSubExpr())
+                                     : value(E.getSubExpr());
   if (!V.Type || !Type)
     return any(Type);
   if (const std::optional<Value> Folded = V.Constant ? fold(E) : std::nullopt)

@@ -5,6 +5,7 @@
 #include "passes/modular/Printer.h"
 #include "support/ast/Children.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Regex.h"
 
@@ -173,9 +174,9 @@ private:
     for (auto Next = New.begin(); Next != New.end();) {
       const size_t Begin = Next->first - std::min(Next->first, Context);
       size_t End = 0, Count = 0;
-      do
+      for (; Next != New.end() && (!End || Next->first <= End + Context);
+           ++Next)
         End = std::min(Next->first + Context + 1, Old.size());
-      while (++Next != New.end() && Next->first <= End + Context);
       std::string Hunk;
       const auto Add = [&](char Mark, StringRef Line) {
         Count += Mark != '-';

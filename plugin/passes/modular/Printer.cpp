@@ -396,7 +396,7 @@ private:
   void printAssumption(const Node &N) {
     if (!Code.Assumptions[N.Index].NeedsSmallArrays)
       return line("ASSUME(" + expand(N.Text) + ");");
-    Clause Small = Unit.P.SmallArrays;
+    Clause Small = F.SmallArrays;
     Small.Code = N.Text;
     if (isUsed(Small, Asked && Asked->HasSmallArrays))
       assume(Small);

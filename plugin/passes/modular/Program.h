@@ -15,7 +15,10 @@
 #define TRANSVER_PASSES_MODULAR_PROGRAM_H
 
 #include "passes/modular/Location.h"
+#include "clang/AST/ASTContext.h"
+#include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSet.h"
 #include <deque>
 #include <map>
@@ -236,6 +239,8 @@ struct Function {
   std::vector<Cycle> Loops;
   Cycle Recursion;
   std::vector<Clause> Requires, Ensures;
+  /// The clause that none of its arrays has more than 2^30 elements. It is never asserted.
+  Clause SmallArrays;
 
   struct Body {
     std::vector<Place> Places;
@@ -276,9 +281,7 @@ struct Program {
   Scalar Pointer;
   bool
       LendsBuffers; ///< Even a standard stream may write to the memory of the program.
-  /// The clause that no array has more than 2^30 elements. It is never asserted.
-  Clause SmallArrays{"1", "", Clause::Guess, {}, 1};
-  unsigned NextId = 2;
+  unsigned NextId = 1;
 
   /// Return bounds on the size of an object, and on an address within one.
   uint64_t maxSize() const {

@@ -22,8 +22,8 @@ void forEachCycle(Function &F, llvm::function_ref<void(Cycle &)> Visit) {
 }
 
 void forEachClause(Program &P, llvm::function_ref<void(Clause &)> Visit) {
-  Visit(P.SmallArrays);
   for (Function *F : P.Functions) {
+    Visit(F->SmallArrays);
     llvm::for_each(F->Requires, Visit);
     llvm::for_each(F->Ensures, Visit);
     for (Cycle &L : F->Loops)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "passes/modular/Lowering.h"
+#include "llvm/ADT/BitVector.h"
 
 using namespace clang;
 

@@ -9,6 +9,7 @@
 #include "shared/Shell.h"
 #include "support/Compat.h"
 #include "support/Types.h"
+#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
 
 using namespace clang;
@@ -137,7 +138,7 @@ public:
                     std::set<std::string>>
         All;
     for (const Function *Each : of(F)) {
-      if (P.SmallArrays.IsChosen)
+      if (AssumesSmallArrays.count(Each))
         All.insert(assumed::SmallArrays);
       if (llvm::any_of(Each->Code.Places, [&](const Place &Own) {
             return Own.IsTracked && Own.Where.Root == P.Input;
@@ -155,6 +156,8 @@ public:
 
 private:
   void addCalls(const Function &Checked, const Function &Body) {
+    if (Body.SmallArrays.IsChosen)
+      AssumesSmallArrays.insert(&Checked);
     for (const Node &N : Body.Code.Nodes) {
       if (N.Is != Node::Invoke)
         continue;
@@ -170,6 +173,7 @@ private:
 
   const Program &P;
   std::map<const Function *, llvm::SetVector<const Function *>> Needs;
+  llvm::DenseSet<const Function *> AssumesSmallArrays;
 };
 
 std::string writeComment(const Program &P, const Job &J,

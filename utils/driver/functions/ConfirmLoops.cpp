@@ -6,6 +6,7 @@
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Paths.h"
 #include "shared/Reported.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/Support/Path.h"

@@ -8,6 +8,9 @@
 #include "llvm/IR/Module.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Program.h"
+#include <deque>
+#include <map>
+#include <set>
 
 using namespace llvm;
 
