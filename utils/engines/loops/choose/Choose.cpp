@@ -18,7 +18,7 @@ namespace transver::loops {
 namespace {
 
 /// Z3's resource limits for a query, and for all queries about a function or a cycle.
-constexpr unsigned MaxWorkForQuery = 200000, MaxWorkForFunction = 2000000,
+constexpr unsigned MaxWorkForQuery = 200000, MaxWorkForFunction = 4000000,
                    MaxWorkForCycle = 500000;
 
 using Point = Obligations::Point;

@@ -109,6 +109,27 @@ private:
     return all(All);
   }
 
+  static Ref evaluateBinary(const BinaryOperator &I, Ref Left, Ref Right) {
+    const unsigned Bits = bitsOf(I.getType()), Operator = I.getOpcode();
+    // The program guards its signed operations.
+    if (!I.isShift() && isa<OverflowingBinaryOperator>(I) &&
+        I.hasNoSignedWrap())
+      Left = wrap(Left, {Bits, true}), Right = wrap(Right, {Bits, true});
+    const Ref Result = arithmetic(I, Left, Right, /*IsShiftChecked=*/true);
+    if (Bits == 1 || Result->isConstant())
+      return Result;
+    // Bit buffers and hashes are expensive to solve, and are no ranking functions.
+    const bool Wraps = Result->High - Result->Low > powerOfTwo(Bits + 3);
+    if (Operator == Instruction::Shl && (!Right->isConstant() || Wraps))
+      return arbitrary(I);
+    if ((Operator == Instruction::Or || Operator == Instruction::Xor) &&
+        !Right->isConstant())
+      return symbol(Result->Low, Result->High);
+    return Operator == Instruction::Mul && Wraps && partsOf(Result).size() > 3
+               ? arbitrary(I)
+               : Result;
+  }
+
   Ref evaluate(const Instruction &I) {
     const auto Operand = [&](unsigned N) { return valueOf(I.getOperand(N)); };
     if (const auto *Phi = dyn_cast<PHINode>(&I)) {
@@ -129,27 +150,8 @@ private:
       return negate(isZero(Operand(0)));
     if (isa<TruncInst, ZExtInst, SExtInst>(I))
       return convert(cast<CastInst>(I), Operand(0));
-    if (const auto *Binary = dyn_cast<BinaryOperator>(&I)) {
-      const unsigned Bits = bitsOf(I.getType());
-      // Bit buffers and hashes are expensive to solve, and are no ranking functions.
-      if (I.getOpcode() == Instruction::Shl && !Operand(0)->isConstant() &&
-          !Operand(1)->isConstant())
-        return arbitrary(I);
-      // The program guards its signed operations.
-      const bool IsExact = !I.isShift() && isa<OverflowingBinaryOperator>(I) &&
-                           I.hasNoSignedWrap();
-      const auto Own = [&](unsigned N) {
-        return IsExact ? wrap(Operand(N), {Bits, true}) : Operand(N);
-      };
-      const Ref Computed =
-          arithmetic(*Binary, Own(0), Own(1), /*IsShiftChecked=*/true);
-      return Bits > 1 &&
-                     Computed->High - Computed->Low > powerOfTwo(Bits + 8) &&
-                     Computed->Kind != Op::Product && !IsExact &&
-                     partsOf(Computed).size() > 3
-                 ? arbitrary(I)
-                 : Computed;
-    }
+    if (const auto *Binary = dyn_cast<BinaryOperator>(&I))
+      return evaluateBinary(*Binary, Operand(0), Operand(1));
     const auto *Input = dyn_cast<CallInst>(&I);
     return arbitrary(
         I,
