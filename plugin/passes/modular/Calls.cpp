@@ -26,6 +26,10 @@ CallStructure::CallStructure(Program &P, UnitCFAs &Unit,
     : P(P), Unit(Unit),
       IsClosed(Entry && Entry->isMain() && !hasOtherUnits(P.Context)),
       IsTask(isWrittenForVerifiers(P.Context)) {
+  llvm::StringSet<> Aliased;
+  for (const FunctionDecl *F : fileScopeDecls<FunctionDecl>(P.Context))
+    Aliased.insert(definingSymbolOf(*F));
+  const bool HasAssembly = !fileScopeDecls<FileScopeAsmDecl>(P.Context).empty();
   for (const UnitCFAs::Function &Each : Unit.Functions) {
     const FunctionDecl &F = *Each.Decl;
     const bool RunsUnasked =
@@ -35,7 +39,9 @@ CallStructure::CallStructure(Program &P, UnitCFAs &Unit,
     if (Entry ? &F == Entry || (Entry->isMain() && RunsUnasked) : IsOwn)
       // A static function is checked for the calls that it has.
       if (Entry || F.isExternallyVisible() || !F.isReferenced() ||
-          RunsUnasked || Unit.calls().isEnteredFromOutside(Unit.indexOf(F)))
+          RunsUnasked || HasAssembly || findAttribute<UsedAttr>(F) ||
+          findAttribute<AsmLabelAttr>(F) || Aliased.count(F.getName()) ||
+          Unit.calls().isEnteredFromOutside(Unit.indexOf(F)))
         addRoot(F);
   }
   if (!Entry)

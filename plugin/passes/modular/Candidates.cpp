@@ -55,10 +55,13 @@ public:
   Clause measure(const Linear &L) const {
     const Scalar Type = commonType(L);
     const std::string Code = sum(L, Type, true);
-    return {Type.Stride     ? "above((i64)(" + Code + "))"
-            : Type.IsSigned ? "above(" + Code + ")"
-                            : Code,
-            sum(L, Type, false)};
+    Clause Own{Type.Stride     ? "above((i64)(" + Code + "))"
+               : Type.IsSigned ? "above(" + Code + ")"
+                               : Code,
+               sum(L, Type, false)};
+    if (Type.Stride || Type.IsSigned)
+      Own.Domain = sign(L, ">=").Text;
+    return Own;
   }
 
   /// Returns \p L modulo the range of \p Type.
@@ -362,9 +365,9 @@ private:
     const Clause Left = sign(Gap, ">=");
     Own.Code =
         "(" + Left.Code + " ? " + distance(X.Place, Factor < 0).Code + " : 0)";
-    if (!typeOf(X.Place).IsSigned && !typeOf(X.Place).Stride &&
-        typeOf(X.Place).Bits > 16)
-      Own.Domain = Left.Text;
+    Own.Domain = Left.Text;
+    Own.MayWrap = !typeOf(X.Place).IsSigned && !typeOf(X.Place).Stride &&
+                  typeOf(X.Place).Bits > 16;
     return Own;
   }
 

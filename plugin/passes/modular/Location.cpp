@@ -31,6 +31,7 @@ Location Location::pointee() const {
   Location L{Root, Steps};
   L.Steps.emplace_back();
   L.Text = "*" + Text;
+  L.IsCast = IsCast;
   return L;
 }
 
@@ -85,6 +86,7 @@ Location rebase(const Location &L, const Location &Target) {
     Mapped.Within = {Start + L.Within->first, Start + L.Within->second};
   }
   Mapped.IsVague |= L.IsVague;
+  Mapped.IsCast |= L.IsCast;
   Mapped.Size = L.Size;
   const StringRef Name = L.Root->getName(), Own = Target.Text;
   StringRef Rest = StringRef(L.Text).ltrim("*(");

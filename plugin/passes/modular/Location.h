@@ -47,6 +47,9 @@ struct Location {
   std::optional<Bytes> Within = std::nullopt; ///< The array that it is part of.
   std::string Text = {};                      ///< As an lvalue of C.
 
+  bool IsCast =
+      false; ///< Text omits a cast, so it only describes the location.
+
   static Location of(const clang::VarDecl &V);
   static Location anywhere(Reach Extent) { return {nullptr, {}, Extent}; }
 

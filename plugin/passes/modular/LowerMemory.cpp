@@ -41,8 +41,10 @@ std::optional<unsigned> Lowering::placeOf(const Location &Where, Scalar Type) {
                           Own.Bits == Type.Bits &&
                           Own.IsSigned == Type.IsSigned;
   Location Named = Where;
-  if (IsVariable)
+  if (IsVariable) {
     Named.Text = Where.Root->getNameAsString();
+    Named.IsCast = false;
+  }
   Candidates.push_back(Code.add(IsVariable && !Known.isExposed(*Where.Root)
                                     ? Place::Variable
                                     : Place::Cell,

@@ -95,8 +95,15 @@ Value Lowering::lowerCast(const CastExpr &E) {
       return Null;
     }
     return {};
+  case CK_BitCast: {
+    Value Cast = convert(value(Operand), Type, isa<ImplicitCastExpr>(E));
+    Cast.Target.IsCast |=
+        !E.getType()->isPointerType() || !Operand->getType()->isPointerType() ||
+        !Context.hasSameUnqualifiedType(E.getType()->getPointeeType(),
+                                        Operand->getType()->getPointeeType());
+    return Cast;
+  }
   case CK_NoOp:
-  case CK_BitCast:
   case CK_IntegralCast:
   case CK_IntegralToBoolean:
   case CK_PointerToBoolean:

@@ -35,6 +35,7 @@ public:
       for (Function *Callee : F->Callees)
         Callee->IsOpen |= F->IsOpaque;
     for (Function *F : P.Functions) {
+      keepClausesOnInputs(*F);
       markIntended(*F);
       if (!J.Opts.ProvedLines.empty())
         markPromising(*F);
@@ -134,6 +135,19 @@ private:
               std::to_string(
                   P.Context.getSourceManager().getPresumedLineNumber(L.At)));
     }
+  }
+
+  /// A caller can assert only what speaks of the values that it passes.
+  static void keepClausesOnInputs(Function &F) {
+    const std::vector<unsigned> Inputs = F.Code.inputs();
+    for (std::vector<Clause> *All : {&F.Requires, &F.Recursion.Measures})
+      llvm::erase_if(*All, [&](const Clause &C) {
+        bool IsHidden = false;
+        forEachAtom(C.Code, [&](Atom A) {
+          IsHidden |= !llvm::is_contained(Inputs, A.Place);
+        });
+        return IsHidden;
+      });
   }
 
   void markIntended(Function &F) const {

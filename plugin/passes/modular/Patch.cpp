@@ -4,6 +4,7 @@
 #include "passes/modular/Modular.h"
 #include "passes/modular/Printer.h"
 #include "support/ast/Children.h"
+#include "support/source/CBMCDialect.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
@@ -45,7 +46,8 @@ public:
       : P(P), SM(P.Context.getSourceManager()), Tokens(Tokens), In(In) {}
 
   void addLoop(const Function &F, const Cycle &L) {
-    if (!L.IsRanked || !loopBody(L.Head))
+    if (!L.IsRanked || !loopBody(L.Head) ||
+        hasClause(*loopBody(L.Head), "decreases"))
       return;
     std::vector<std::string> Lines;
     for (const Clause &C : L.Invariants)
@@ -73,9 +75,16 @@ public:
   }
 
   void addContract(const Function &F) {
+    // CBMC cannot parse a contract after old-style declarations of parameters.
+    if (hasContract(F.Decl) ||
+        (In == Dialect::CBMC && !F.Decl.hasWrittenPrototype() &&
+         F.Decl.getNumParams()))
+      return;
     std::vector<std::string> Lines;
+    // Other files may call the function of a header in other ways.
     for (const Clause &C : F.Requires)
-      if (C.IsChosen && C.At.isInvalid() && isExpressible(C, F))
+      if (C.IsChosen && C.At.isInvalid() &&
+          SM.isInMainFile(F.Decl.getLocation()) && isExpressible(C, F))
         Lines.push_back(spell("requires", "requires", describe(C, F, In)));
     if (In == Dialect::ACSL && F.Recursion.IsRanked)
       for (const std::string &Each : describeRanking(F.Recursion, F, In))
@@ -103,14 +112,45 @@ public:
 private:
   using Edits = std::map<unsigned, std::string>;
 
-  /// The ghosts have no name in the user's program.
+  /// Returns false if \p C mentions a ghost, or something whose text means another thing in \p F.
   bool isExpressible(const Clause &C, const Function &F) const {
-    bool HasGhost = false;
+    bool IsPlain = true;
     forEachAtom(C.Text, [&](Atom A) {
-      HasGhost |= A.Place == F.Code.Apart ||
-                  F.Code.Places[A.Place].Where.Root == P.Input;
+      const Location &Where = F.Code.Places[A.Place].Where;
+      IsPlain &= A.Place != F.Code.Apart && Where.Root != P.Input &&
+                 !Where.IsCast &&
+                 (!Where.Root || !Where.Root->hasGlobalStorage() ||
+                  isInScope(*Where.Root, F.Decl));
     });
-    return !HasGhost;
+    return IsPlain;
+  }
+
+  bool isInScope(const VarDecl &Global, const FunctionDecl &F) const {
+    if (Global.isStaticLocal())
+      return Global.getParentFunctionOrMethod() == &F;
+    const auto Hides = [&](const VarDecl *V) {
+      return V->getDeclName() == Global.getDeclName();
+    };
+    return SM.isBeforeInTranslationUnit(Global.getLocation(),
+                                        F.getLocation()) &&
+           llvm::none_of(F.parameters(), Hides) &&
+           !anyIn(F.getBody(), [&](const Stmt *S) {
+             return llvm::any_of(variablesDeclaredBy(S), Hides);
+           });
+  }
+
+  bool hasClause(const Stmt &Body, StringRef Name) const {
+    return findClause(Tokens, Tokens.indexOf(Body.getBeginLoc()), Name)
+        .has_value();
+  }
+
+  bool hasContract(const FunctionDecl &F) const {
+    const auto [File, Offset] = SM.getDecomposedExpansionLoc(F.getBeginLoc());
+    StringRef Before = SM.getBufferData(File).take_front(Offset).rtrim();
+    return hasClause(*F.getBody(), "requires") ||
+           hasClause(*F.getBody(), "ensures") ||
+           (Before.consume_back("*/") &&
+            Before.substr(Before.rfind("/*")).take_front(3) == "/*@");
   }
 
   std::string spell(StringRef ACSL, StringRef CBMC,

@@ -35,7 +35,11 @@ std::vector<std::string> describeRanking(const Cycle &L, const Function &F,
   std::vector<std::string> All;
   for (const unsigned I : L.Ranking) {
     Clause Own = L.Measures[I];
-    if (In == Dialect::CBMC && !Own.Domain.empty())
+    // Only then may an iteration start outside the domain.
+    if (In != Dialect::Plain && !Own.Domain.empty() &&
+        (L.Ranking.size() > 1 || isa_and_nonnull<DoStmt>(L.Head)))
+      Own.Text = Own.Domain + " ? " + Own.Text + " + 1 : 0";
+    else if (In == Dialect::CBMC && Own.MayWrap)
       Own.Text = Own.Domain + " ? " + Own.Text + " : 0";
     All.push_back(describe(Own, F, In));
   }

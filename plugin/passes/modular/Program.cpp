@@ -113,9 +113,16 @@ unsigned Function::Body::add(Place::Kind Is, Scalar Type, Location Where) {
   static const llvm::Regex Taken(
       "^($|[0-9]|(any|add|sub|mul|div|rem|shl|shr|body|call|check|recurse|old|"
       "entry|rank|MAX)_|([iu][0-9]+|address|truth|above|between|abort|CHECK|"
-      "ASSUME|STOP|reach_error|linux|unix|asm|typeof|inline|restrict|bool|true|"
-      "false|nullptr|constexpr|alignas|alignof)$)");
-  if (Taken.match(Stem))
+      "ASSUME|STOP|reach_error|assumed|checked|entered|measured|repeated|linux|"
+      "unix)$)");
+  static const IdentifierTable Keywords([] {
+    LangOptions All;
+    All.C99 = All.GNUKeywords = All.Bool = All.CPlusPlus = All.CPlusPlus11 =
+        true;
+    return All;
+  }());
+  if (Taken.match(Stem) || Stem == "typeof_unqual" ||
+      Keywords.find(Stem) != Keywords.end())
     Stem = "v_" + Stem;
   std::string Name = Stem;
   if (!Names.insert(Name).second)

@@ -109,8 +109,9 @@ struct Clause {
   clang::SourceLocation At = {};
   unsigned Id = 0; ///< Unique in the program, except for a measure.
   bool IsChosen = false;
-  std::string Domain =
-      {}; ///< Where the Text of a measure does not wrap around in C.
+  /// For a measure: where its Text counts. Elsewhere it has its least value.
+  std::string Domain = {};
+  bool MayWrap = false; ///< In C, outside its Domain.
 };
 
 /// A loop, or the part of a recursion that is in one function.

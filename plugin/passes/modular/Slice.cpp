@@ -189,7 +189,8 @@ private:
       return isUseful(Code.Assumptions[N.Index]);
     case Node::Invoke:
       if (const Function &Callee = *Code.Calls[N.Index].Callee;
-          Callee.Face.MayStop || llvm::is_contained(F.Component, &Callee) ||
+          Callee.Face.MayStop || !Callee.Requires.empty() ||
+          llvm::is_contained(F.Component, &Callee) ||
           (Callee.Face.HasCycles && !Callee.IsOpen))
         return true;
       [[fallthrough]];

@@ -211,6 +211,9 @@ std::string writeComment(const Program &P, const Job &J,
     for (const Cycle &L : F->Loops)
       if (L.IsIntended)
         Assumed.insert("the loops that are marked as intended end");
+    if (!F->Foreign.empty())
+      Assumed.insert(
+          "what the first comments of the appended files assume holds");
     if (!F->Loops.empty() || F->IsRecursive)
       for (const std::string &Each : Proofs.assumptionsOf(*F))
         if (!StringRef(Each).contains("only as in its file"))

@@ -60,7 +60,8 @@ def scalar_evolution(tools, unit):
 def measure(tools, folder, work):
     """Returns counts and seconds, which can be added over projects."""
     report = pathlib.Path(work, "report.json")
-    command = [tools.transver, "check", "-p", folder, "--property", "termination", "--engine", "loops", "--timelimit", "60m"]
+    command = [tools.transver, "check", "-p", folder, "--property", "termination", "--engine", "loops", "--timelimit", "60m",
+               "--cross-check", "no"]
     seconds = timed(lambda: harness.run([*command, "--json", report], None, env=dict(os.environ, XDG_CACHE_HOME=work)))
     if not report.exists():
         raise harness.Fail("no report from " + shlex.join(map(str, command)))
