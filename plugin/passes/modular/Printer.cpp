@@ -3,6 +3,7 @@
 
 #include "passes/modular/Printer.h"
 #include "output/readable/Wrap.h"
+#include "clang/AST/Stmt.h"
 #include "llvm/Support/Path.h"
 #include <numeric>
 
