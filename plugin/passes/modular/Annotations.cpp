@@ -77,7 +77,7 @@ void Annotations::addOptions(Function &F, Cycle &To) {
     if (!C) {
       Problem = toString(C.takeError());
     } else if (C->appliesAt(At.getFilename(), At.getLine())) {
-      // An open function would assume an invariant that nobody asserts.
+      // The callers of an open function are unknown, so they assert no invariant.
       const std::string Own =
           !To.Head && !C->IsRanking && F.IsOpen
               ? "the function is checked for all arguments"

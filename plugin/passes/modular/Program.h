@@ -91,7 +91,7 @@ struct Place {
   std::string Name;
   unsigned Accesses = 0;
   unsigned Weight = 0; ///< How likely it is to matter, for a Cell.
-  /// The loops within which it is declared, so that it has no value at their heads.
+  /// The loops within which it is declared, so that it is uninitialized at their heads.
   std::vector<unsigned> LocalTo = {};
   std::optional<Linear> Initial = std::nullopt;
   bool IsAssigned = false;

@@ -16,7 +16,7 @@ struct LoopClause {
 };
 
 /// Returns the clauses in the `//@` and `/*@` comments with which \p Before ends.
-/// Their texts are parts of \p Before.
+/// Each LoopClause::Text is a substring of \p Before.
 std::vector<LoopClause> findLoopClauses(llvm::StringRef Before);
 
 } // namespace transver
