@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Answers one HangRequest of a monitored program (runtime/hangs/probe.c). The
-// argument is the request's address, standard input is the program's memory,
-// and the HangReply goes to standard output. README.md has an overview.
+// argument is the descriptor from which it is read. README.md has an overview.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,7 +10,6 @@
 #include "hangs/report/Describe.h"
 #include "llvm/Support/raw_ostream.h"
 #include <csignal>
-#include <fcntl.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -23,8 +21,8 @@ static Description answerForLoop(Machine &M, HangReply &Reply) {
   HangLoop Loop;
   if (!M.P.read(Request.Loop, &Loop, sizeof Loop))
     return {};
-  M.Target = {Request.PC, /*IsCall=*/false, Loop.First, Loop.Last,
-              Loop.HasExit != 0};
+  M.Target = {Request.PC, /*IsCall=*/false,  Loop.First,
+              Loop.Last,  Loop.HasExit != 0, Loop.IsRecursion != 0};
   const LoopResult Result = examineLoop(M, Request.Budget);
   Reply.Verdict = Result.Verdict;
   Reply.PC = Request.PC;
@@ -57,15 +55,14 @@ static Description answer(Machine &M, HangReply &Reply) {
 
 int main(int Count, char **Arguments) {
   static HangRequest Request;
-  uint64_t Address;
-  if (Count != 2 || StringRef(Arguments[1]).getAsInteger(16, Address) ||
-      pread(STDIN_FILENO, &Request, sizeof Request, Address) !=
-          sizeof Request) {
+  int Input;
+  if (Count != 2 || StringRef(Arguments[1]).getAsInteger(16, Input) ||
+      !receive(Input, &Request, sizeof Request)) {
     errs() << "transver-hang-analyzer: only monitored programs run this\n";
     return EXIT_FAILURE;
   }
   // Leave no traces, and ignore the signals that are meant for the program.
-  dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
+  Descriptors Files(Request, Input);
   const rlimit NoCore = {0, 0};
   setrlimit(RLIMIT_CORE, &NoCore);
   sigset_t Blocked;
@@ -73,12 +70,14 @@ int main(int Count, char **Arguments) {
   sigdelset(&Blocked, SIGFPE);
   sigprocmask(SIG_SETMASK, &Blocked, nullptr);
 
-  Process P(Request, STDIN_FILENO);
-  Machine M(P);
+  Process P(Request, Input);
+  Machine M(P, Files);
   static HangReply Reply;
   const Description D = answer(M, Reply);
   D.Location.copy(Reply.Location, sizeof Reply.Location - 1);
   D.Message.copy(Reply.Message, sizeof Reply.Message - 1);
   D.Details.copy(Reply.Details, sizeof Reply.Details - 1);
-  _Exit(write(STDOUT_FILENO, &Reply, sizeof Reply) != sizeof Reply);
+  const HangQuery End = {};
+  _Exit(write(Request.Output, &End, sizeof End) != sizeof End ||
+        write(Request.Output, &Reply, sizeof Reply) != sizeof Reply);
 }

@@ -93,8 +93,11 @@ int main(int Count, char **Arguments) {
   for (int I = 2; I < Count; ++I) {
     const auto F = reinterpret_cast<Function>(dlsym(Library, Arguments[I]));
     F(Data.data()); // Initializes the C library.
-    Process P(Request, open("mem", O_RDONLY));
-    Machine M(P);
+    Request.Memory = open("mem", O_RDONLY);
+    Request.Maps = open("maps", O_RDONLY);
+    Process P(Request, /*Input=*/-1);
+    Descriptors Files(Request, /*Input=*/-1);
+    Machine M(P, Files);
     Agrees &= compare(M, Arguments[I], F);
   }
   return !Agrees;

@@ -3,6 +3,7 @@
 
 #include "hangs/analysis/Explore.h"
 #include "hangs/machine/CallModels.h"
+#include "hangs/machine/Kernel.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
@@ -91,27 +92,42 @@ DenseSet<uint64_t> findGrowingBuffers(Machine &M, const Cycle &C) {
   return Growing;
 }
 
+/// Returns true if the machine, which is at the head, is about to abort. Such a
+/// state would spoil a join, for example with the null of a failed append.
+static bool isDoomed(Machine &M) {
+  if (!M.library().IgnoresAborts)
+    return false;
+  const SaveAndRestore<int64_t> OwnBudget(M.Budget, StateCost);
+  return M.run() == Event::Undefined;
+}
+
 /// Returns Event::Head on success, and otherwise the obstacle.
 static Event findRecurrenceSet(Machine &M, const Cycle &C,
                                function_ref<bool(State &)> Normalize) {
   State Old = C.First, New = C.Second;
+  // The cycle itself has seen no interruption.
+  bool IsExplored = !M.kernel().Interrupts;
   while (!Normalize || Normalize(New)) {
     M.Budget -= StateCost + 20 * New.Pages.size();
-    if (!M.Mem.join(New, Old))
+    if (!M.Mem.join(New, Old) && IsExplored)
       return Event::Head;
+    IsExplored = true;
     Old = New;
     Event Last = Event::None;
     if (!explorePaths(M, Old, C.Heads, [&](Event End) {
-          const bool IsFirst = std::exchange(Last, End) == Event::None;
-          if (End != Event::Head)
+          if (End != Event::Head) {
+            Last = End;
             return false;
+          }
           State Arrived = M.save();
-          if (!IsFirst)
+          if (isDoomed(M))
+            return true;
+          if (std::exchange(Last, End) != Event::None)
             M.Mem.join(Arrived, New);
           New = std::move(Arrived);
           return true;
         }))
-      return Last == Event::Head ? Event::OutOfBudget : Last;
+      return Last <= Event::Head ? Event::OutOfBudget : Last;
     if (Last == Event::None)
       break;
   }

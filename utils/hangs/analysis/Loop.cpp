@@ -3,6 +3,7 @@
 
 #include "hangs/analysis/Loop.h"
 #include "hangs/analysis/Outside.h"
+#include "hangs/analysis/Spin.h"
 #include "hangs/analysis/Trend.h"
 #include "hangs/machine/CallModels.h"
 #include "llvm/Support/SaveAndRestore.h"
@@ -47,7 +48,13 @@ public:
     M.Budget = std::max(Budget - Cost - Observed + M.Budget, Budget / 2) +
                (T.IsStuck ? StuckBudget : 0);
     Result.KeepsPath = T.IsStuck;
+    // For a verdict, an execution that aborts has ended, unless the memory runs
+    // out first. A handler may make abort() return to a test framework.
+    M.library().IgnoresAborts =
+        M.P.Request.IsTest ? T.IsStuck && T.Grows : !handlesAbort(M.P);
     if (search(T)) {
+      Result.CounterBits = T.IsStuck ? 0 : M.OutOfRange.Bits;
+      Result.Bound = M.OutOfRange.Bound;
       Result.Verdict = HangInfinite;
       Result.Period = Found.Heads;
       Result.IsExact = movingBytes(Found.Second, Found.First).empty();
@@ -134,6 +141,8 @@ private:
                                                    : 100000 + 500 * Cost) +
                                 std::min(3 * Cost, Left);
         M.Budget = Granted;
+        M.OutOfRange = {};
+        M.library().Seen.Aborts = false;
         if (repeatsForever(M, Found))
           return true;
         ProofBudget -= std::min(ProofBudget, Granted - M.Budget);
@@ -195,8 +204,8 @@ private:
 
 } // namespace
 
-LoopResult examineLoop(Machine &M, int64_t Budget) {
-  const State Start = M.save();
+/// Examines the loop in a world that may change.
+static LoopResult examineAlone(Machine &M, const State &Start, int64_t Budget) {
   Library &Lib = M.library();
   std::optional<LoopExaminer> Attempt;
   Attempt.emplace(M, Start, Budget).run();
@@ -214,17 +223,36 @@ LoopResult examineLoop(Machine &M, int64_t Budget) {
   LoopResult Result = Attempt->Result;
   if (Handlers.EndsAtTimeout)
     Result.Verdict = HangWaiting;
+  if (Result.Verdict == HangInfinite && M.kernel().Seen.Sleeps &&
+      M.Others.HasHandlers) {
+    const SaveAndRestore<bool> Interrupted(M.kernel().Interrupts, true);
+    M.Budget = StuckBudget;
+    if (!repeatsForever(M, Attempt->Found))
+      Result.Verdict = HangWaiting;
+  }
   if (Result.Verdict != HangInfinite)
     return Result;
-  Result.Unless =
-      Handlers.MayLeave || (Handlers.AffectsFiles && Lib.readsDescriptors())
-          ? "a signal handler ends it"
-          : findIntendedEnd(M, Attempt->Found);
+  Result.Unless = Handlers.MayLeave || (Handlers.AffectsFiles &&
+                                        M.kernel().usesDescriptors())
+                      ? "a signal handler ends it"
+                      : findIntendedEnd(M, Attempt->Found);
   if (Result.Unless.empty())
     Result.Assumptions = listAssumptions(M);
   else
     Result.Verdict = HangNoProgress;
   return Result;
+}
+
+LoopResult examineLoop(Machine &M, int64_t Budget) {
+  const State Start = M.save();
+  LoopResult Result = examineAlone(M, Start, Budget);
+  // A loop that sleeps does no harm while there is doubt.
+  if (Result.Verdict == HangNoProgress && M.kernel().Seen.Sleeps &&
+      !M.P.Request.DescribesProgress)
+    Result.Verdict = HangWaiting;
+  if (Result.Verdict != HangWaiting || M.P.Request.IsTest || M.Word != 8)
+    return Result;
+  return findSpin(M, Start).value_or(Result);
 }
 
 } // namespace transver::hangs

@@ -14,6 +14,9 @@ struct LoopResult {
   uint64_t Period = 0;    ///< The iterations of the cycle, if there is one.
   bool IsExact = false;   ///< Nothing at all differs after the cycle.
   bool KeepsPath = false; ///< No other path is about to be taken.
+  /// The bits of a counter that cannot reach Bound, or 0.
+  unsigned CounterBits = 0;
+  uint64_t Bound = 0;
   /// For HangNoProgress: the only way in which the loop can end, if known.
   llvm::StringRef Unless;
   std::vector<llvm::StringRef> Assumptions; ///< For HangInfinite.

@@ -3,9 +3,11 @@
 
 #include "hangs/analysis/Outside.h"
 #include "hangs/machine/CallModels.h"
+#include "hangs/machine/Kernel.h"
 #include "shared/LibraryTable.h"
 #include "llvm/Support/SaveAndRestore.h"
 #include <csignal>
+#include <poll.h>
 
 using namespace llvm;
 
@@ -15,15 +17,21 @@ static bool isOneOf(int Signal, std::initializer_list<int> Signals) {
   return std::count(Signals.begin(), Signals.end(), Signal);
 }
 
+static bool isOwnHandler(Process &P, int Signal) {
+  return P.mappingAt(P.Request.Handlers[Signal]) &&
+         !isListed(P.nameAt(P.Request.Handlers[Signal]),
+                   "_ZN6fuzzer* __transver*");
+}
+
+bool handlesAbort(Process &P) { return isOwnHandler(P, SIGABRT); }
+
 /// Returns the asynchronous signals that the program itself handles.
 static std::vector<int> handledSignals(Process &P) {
   std::vector<int> Signals;
   for (int Signal = 1; Signal < int(std::size(P.Request.Handlers)); ++Signal)
-    if (const Mapping *Code = P.mappingAt(P.Request.Handlers[Signal]);
-        Code && !isOneOf(Signal, {/*glibc:*/ 32, 33}) &&
+    if (!isOneOf(Signal, {/*glibc:*/ 32, 33}) &&
         !isOneOf(Signal, {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT}) &&
-        !isListed(P.nameAt(P.Request.Handlers[Signal]),
-                  "_ZN6fuzzer* __transver*"))
+        isOwnHandler(P, Signal))
       Signals.push_back(Signal);
   return Signals;
 }
@@ -50,10 +58,10 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At) {
   const SaveAndRestore<int64_t> OwnBudget(M.Budget);
   const SaveAndRestore<Head> NoHead(M.Target, {});
   const SaveAndRestore<bool> Lenient(M.DropsUnknownStores, true),
-      Alone(M.Others.HasThreads, false),
-      NoKernel(M.library().IgnoresSystemCalls, true),
+      Alone(M.Others.HasThreads, false), NoKernel(M.kernel().IsIgnored, true),
       NoOutput(M.library().SkipsFormatting, true);
   const SaveAndRestore<decltype(Library::Seen)> Unseen(M.library().Seen);
+  const SaveAndRestore<decltype(Kernel::Seen)> Uncalled(M.kernel().Seen);
   HandlerEffects Effects;
   // For a verdict, an execution that alarm() kills has terminated.
   for (const int Signal : {SIGALRM, SIGVTALRM, SIGPROF})
@@ -79,7 +87,7 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At) {
       M.enter(M.P.Request.Handlers[Signal],
               {{uint64_t(Signal)}, {0, Unknown}, {0, Unknown}});
       M.Budget = 200000;
-      M.library().Seen.Disrupts = false;
+      M.kernel().Seen.Disrupts = false;
       bool Exits = false, Jumps = false, IsUnderstood = true;
       const bool IsComplete = explorePaths(M, M.save(), 1, [&](Event End) {
         Exits |= End == Event::Ends;
@@ -95,10 +103,10 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At) {
                                               SIGPIPE, SIGXCPU, SIGXFSZ}),
                  IsTimer = isOneOf(Signal, {SIGALRM, SIGVTALRM, SIGPROF});
       Effects.EndsAtTimeout |=
-          M.P.hasTimer(Signal) && (Jumps || M.library().Seen.Disrupts || Exits);
+          M.P.hasTimer(Signal) && (Jumps || M.kernel().Seen.Disrupts || Exits);
       Effects.MayLeave |= Jumps || (Exits && !IsRequest && !IsTimer);
       Effects.AffectsFiles |=
-          M.library().Seen.Disrupts && (!Exits || !IsUnderstood || !IsComplete);
+          M.kernel().Seen.Disrupts && (!Exits || !IsUnderstood || !IsComplete);
     }
   return Effects;
 }
@@ -126,15 +134,22 @@ std::vector<StringRef> listAssumptions(Machine &M) {
     Assumptions.push_back("the loop has no data race with another thread");
   if (readsSharedFile(M))
     Assumptions.push_back("no other process changes the files that it reads");
+  if (any_of(M.kernel().Seen.Calls, [&](const IdleCall &Call) {
+        return Call.K == IdleCall::Ready && !(Call.Result & POLLHUP) &&
+               M.Files[*Call.Descriptor].K == OpenFile::Socket;
+      }))
+    Assumptions.push_back("the peer does not reset the connection");
+  if (M.library().Seen.Aborts)
+    Assumptions.push_back("a failed assertion or abort() is no way out");
   return Assumptions;
 }
 
 StringRef findIntendedEnd(Machine &M, const Cycle &C) {
-  Library &Lib = M.library();
+  auto &Seen = M.kernel().Seen;
   const SaveAndRestore<int64_t> OwnBudget(M.Budget, 1000000);
   DenseSet<uint64_t> Branches, Polled, Written;
   M.restore(C.First);
-  Lib.Seen = {};
+  Seen = {};
   M.OnAccess = [&](uint64_t Address, size_t, bool IsStore) {
     if (IsStore)
       Written.insert(Address);
@@ -160,15 +175,18 @@ StringRef findIntendedEnd(Machine &M, const Cycle &C) {
   if (M.Others.HasThreads &&
       (!M.Target.HasExit || mayUse(M.P, C.First.PC, Trait::Cancels)))
     return "another thread cancels it or exits";
+  // Such a loop runs until the process is killed, and costs nothing.
+  if (Seen.Sleeps && !M.Target.HasExit && !M.P.Request.IsTest)
+    return "the process is killed";
   // A loop that tests little else is meant to wait for the file, or to exhaust
   // the resource.
   const bool IsSimple = Branches.size() <= 2;
-  if (readsSharedFile(M) &&
-      (IsSimple || M.Others.HasThreads || M.P.hasWriter(M.Mem.FilesRead)))
+  if (readsSharedFile(M) && (IsSimple || Seen.Sleeps || M.Others.HasThreads ||
+                             M.P.hasWriter(M.Mem.FilesRead)))
     return "a file that it reads changes";
-  if ((Lib.Seen.WritesPipe || IsSimple) &&
-      endsOnFailure(M, C, /*MayExit=*/Lib.Seen.Outputs))
-    return Lib.Seen.Outputs ? "its output fails" : "an allocation fails";
+  if ((Seen.WritesPipe || IsSimple) &&
+      endsOnFailure(M, C, /*MayExit=*/Seen.Outputs))
+    return Seen.Outputs ? "its output fails" : "an allocation fails";
   return "";
 }
 

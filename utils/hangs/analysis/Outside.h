@@ -16,6 +16,9 @@ namespace transver::hangs {
 /// Sets M.Others. Call this before reading memory that other threads write.
 void findInterference(Machine &M);
 
+/// Returns true if the program has a handler of its own for SIGABRT.
+bool handlesAbort(Process &P);
+
 struct HandlerEffects {
   bool WritesMemory = false;
   /// The handler of a running timer does not always return.

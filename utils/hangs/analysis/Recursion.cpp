@@ -90,35 +90,69 @@ std::vector<ActiveCall> descend(Machine &M, bool &MeasuresStack) {
   return Active;
 }
 
-/// Moves the \p Size bytes of stack below \p Top up by their size.
-bool foldStack(Machine &M, State &S, uint64_t Top, uint64_t Size) {
-  if (S.sp() != Top - Size || S.Registers.get({reg::SP, M.Word}, M.Word).L)
-    return false;
+/// Memory of the last cycle, and its counterpart of the cycle before.
+struct Fold {
+  uint64_t From, To, Size;
+};
+
+/// Moves each part of \p S to its counterpart.
+void fold(Machine &M, State &S, ArrayRef<Fold> Parts) {
   const auto Adjust = [&](auto &Bytes, uint16_t End) {
     for (uint16_t At = 0; At < End; At += M.Word)
-      if (const Value V = Bytes.get({At, M.Word}, M.Word);
-          !V.L && V.Bits - (Top - Size) < 2 * Size)
-        Bytes.set({At, M.Word},
-                  {V.Bits + Size, V.Bits < Top ? Known : Unknown});
+      if (const Value V = Bytes.get({At, M.Word}, M.Word); !V.L && V.Bits)
+        for (const Fold &F : Parts) {
+          if (V.Bits - F.From < F.Size)
+            Bytes.set({At, M.Word}, {V.Bits - F.From + F.To});
+          else if (V.Bits - F.To < F.Size)
+            Bytes.label({At, M.Word}, Unknown);
+        }
   };
   Adjust(S.Registers, reg::Operand);
   for (auto &Entry : S.Pages)
     Adjust(M.Mem.ownPage(S, Entry.first), PageSize);
-  for (uint64_t At = Top; At < Top + Size; ++At) {
-    Page &To = M.Mem.ownPage(S, At / PageSize);
-    const Page &From = M.Mem.page(S, (At - Size) / PageSize);
-    To.Values[At % PageSize] = From.Values[(At - Size) % PageSize];
-    To.Labels[At % PageSize] = From.Labels[(At - Size) % PageSize];
-  }
-  S.Frames.clear();
-  return true;
+  for (const Fold &F : Parts)
+    for (uint64_t At = 0; At < F.Size; ++At) {
+      Page &To = M.Mem.ownPage(S, (F.To + At) / PageSize);
+      const Page &From = M.Mem.page(S, (F.From + At) / PageSize);
+      To.Values[(F.To + At) % PageSize] = From.Values[(F.From + At) % PageSize];
+      To.Labels[(F.To + At) % PageSize] = From.Labels[(F.From + At) % PageSize];
+    }
 }
 
-bool recursesForever(Machine &M, const ActiveCall &A, const ActiveCall &B) {
+/// \p Before, \p A and \p B are one cycle apart.
+bool recursesForever(Machine &M, const ActiveCall &Before, const ActiveCall &A,
+                     const ActiveCall &B) {
+  constexpr uint64_t MaxFolded = 1 << 16;
   const uint64_t Top = A.At->sp(), Size = Top - B.At->sp();
-  return repeatsForever(M, {*A.At, *B.At, B.Heads - A.Heads}, [&](State &S) {
-    return S.PC == A.At->PC && foldStack(M, S, Top, Size);
-  });
+  std::vector<const Block *> Older;
+  const auto Normalize = [&](State &S) {
+    if (S.PC != A.At->PC || S.sp() != Top - Size ||
+        S.Registers.get({reg::SP, M.Word}, M.Word).L)
+      return false;
+    SmallVector<Fold> Parts = {{Top - Size, Top, Size}};
+    const std::vector<const Block *> Newer =
+        Older.empty() ? Older : M.Mem.blocksSince(S, *A.At);
+    if (Newer.size() != Older.size())
+      return false;
+    for (const auto [New, Old] : zip(Newer, Older)) {
+      if (New->Size != Old->Size || New->Size > MaxFolded ||
+          !S.isAllocated(*Old) || S.isSummarized(New->Begin) ||
+          S.isSummarized(Old->Begin))
+        return false;
+      Parts.push_back({New->Begin, Old->Begin, New->Size});
+      M.Budget -= New->Size / 16;
+    }
+    fold(M, S, Parts);
+    for (const Block *New : Newer)
+      M.Mem.release(S, *New);
+    S.Frames.clear();
+    return true;
+  };
+  const Cycle C = {*A.At, *B.At, B.Heads - A.Heads};
+  if (repeatsForever(M, C, Normalize))
+    return true;
+  Older = M.Mem.blocksSince(*A.At, *Before.At);
+  return !Older.empty() && repeatsForever(M, C, Normalize);
 }
 
 } // namespace
@@ -152,7 +186,7 @@ RecursionResult examineRecursion(Machine &M, int64_t Budget) {
     const ActiveCall &A = Active[Heads[K + 1]], &B = Active[Heads[2 * K + 1]];
     const bool Repeats = A.Call.Arguments == B.Call.Arguments;
     if (!Result.IsInfinite && !MeasuresStack && (K <= 16 || Repeats))
-      Result.IsInfinite = recursesForever(M, A, B);
+      Result.IsInfinite = recursesForever(M, Active[Heads[1]], A, B);
     if (Repeats && !Period)
       Period = K;
   }

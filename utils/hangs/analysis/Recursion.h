@@ -3,8 +3,9 @@
 //
 // The emulation continues past the overflow, on a larger stack. A recursion is
 // then treated like a loop whose head is a call: after each cycle, the new
-// frames are moved onto those of the previous one. Pointers into the frames
-// that this overwrites become unknown. A return from the call is an exit.
+// frames are moved onto those of the previous one. So are its new
+// allocations, if they matter. Pointers into what this overwrites become
+// unknown. A return from the call is an exit.
 //
 //===----------------------------------------------------------------------===//
 

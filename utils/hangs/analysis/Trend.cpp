@@ -3,6 +3,7 @@
 
 #include "hangs/analysis/Trend.h"
 #include "hangs/machine/CallModels.h"
+#include "hangs/machine/Kernel.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
@@ -35,11 +36,13 @@ public:
   Trend run() {
     C.First = M.save();
     const auto &Seen = M.library().Seen, Before = Seen;
+    const uint64_t BytesRead = M.kernel().Seen.BytesRead;
     record();
     Allocates =
         M.state().countAllocated() + Seen.Reallocations - Before.Reallocations >
         C.First.countAllocated() + Paths.size() / 2;
     Result.Iterations = Paths.size();
+    Result.Grows = Allocates;
     if (Result.End != Event::Head && Result.End != Event::OutOfBudget)
       return Result;
     for (size_t P = Paths.size() / Trend::MinIterations; P; --P)
@@ -47,7 +50,7 @@ public:
         Result.Period = P;
     // Seeking further beyond the end of a file is no progress.
     if (!Result.Period ||
-        (Seen.BytesRead > Before.BytesRead && !isPeriodic(Positions)))
+        (M.kernel().Seen.BytesRead > BytesRead && !isPeriodic(Positions)))
       return Result;
     // Appending to a list or a string may take longer in each iteration.
     IsUniform = isPeriodic(Lengths);
@@ -202,6 +205,7 @@ private:
     C.Second = M.save();
     M.Budget = 400000 + 4 * (INT32_MAX - M.Budget);
     const DenseSet<uint64_t> Growing = findGrowingBuffers(M, C);
+    Result.Grows |= !Growing.empty();
     // A distant limit on something that grows only guards against overflow.
     return all_of(Approaching, [&](std::pair<uint64_t, Motion> Test) {
       return Growing.count(Test.first) || (Test.second == ApproachesFromAfar &&

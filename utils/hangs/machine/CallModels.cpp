@@ -1,13 +1,13 @@
-//===- CallModels.cpp - Models of system calls and of some functions ------===//
+//===- CallModels.cpp - Models of some functions --------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
 #include "hangs/machine/CallModels.h"
+#include "hangs/machine/Kernel.h"
 #include "shared/LibraryTable.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
-#include <sys/stat.h>
+#include <dlfcn.h>
 #include <sys/syscall.h>
-#include <unistd.h>
 
 using namespace llvm;
 
@@ -20,6 +20,11 @@ enum Model : uint8_t {
   ReturnsNull,
   Reports,
   Exits,
+  Aborts,
+  Logs,
+  Time,
+  GetTimeOfDay,
+  ClockGetTime,
   Polls,
   Synchronizes,
   Locks,
@@ -58,9 +63,10 @@ constexpr std::pair<Model, const char *> ModeledNames[] = {
      "__cmplog_*"},
     {ReturnsNull, "__asan_stack_malloc*"},
     {Reports, "__asan_report_* __stack_chk_fail"},
-    {Polls,
-     "__tsan_atomic* __VERIFIER_nondet_* transver_sleep transver_usleep "
-     "transver_nanosleep transver_select transver_pselect transver_poll"},
+    {Polls, "__tsan_atomic* __VERIFIER_nondet_*"},
+    {Synchronizes, "transver_sleep transver_usleep transver_nanosleep "
+                   "transver_select transver_pselect transver_poll"},
+    {Logs, "syslog vsyslog __syslog_chk __vsyslog_chk"},
     {Locks, "pthread_mutex_lock"},
     {Unlocks, "pthread_mutex_unlock"},
     {Intercepts, "__interceptor_* ___interceptor_*"},
@@ -98,8 +104,8 @@ public:
         add(Name, Kind);
     constexpr std::pair<Trait, Model> ByTrait[] = {
         {Trait::Exits, Exits},
-        {Trait::RaisesAbort, Exits},
-        {Trait::FailsAssertion, Exits},
+        {Trait::RaisesAbort, Aborts},
+        {Trait::FailsAssertion, Aborts},
         {Trait::ExitsThread, Exits},
         {Trait::PollsEnvironment, Polls},
         {Trait::ObservesThreads, Synchronizes}};
@@ -197,6 +203,9 @@ void Library::findFunctions() {
       Models[Sym.IsResolver ? M.evaluate(Sym.Address, 0).value_or(0)
                             : Sym.Address] = Kind;
 
+  if (M.Word == 8)
+    findClocks();
+
   // Another thread may be changing the list.
   const StreamLayout Layout(M.Word);
   Value Stream = M.peek(resolve("_IO_list_all"), M.Word);
@@ -205,6 +214,21 @@ void Library::findFunctions() {
       OutputStreams.push_back(Stream.Bits);
     Stream = M.peek(Stream.Bits + Layout.Chain, M.Word);
   }
+}
+
+/// The kernel gives the analyzer the same vDSO as the program.
+void Library::findClocks() {
+  void *Own = dlopen("linux-vdso.so.1", RTLD_LAZY | RTLD_NOLOAD);
+  constexpr std::pair<const char *, Model> Clocks[] = {
+      {"__vdso_time", Time},
+      {"__vdso_gettimeofday", GetTimeOfDay},
+      {"__vdso_clock_gettime", ClockGetTime}};
+  for (const Mapping &Its : M.P.mappings())
+    if (Own && Its.Path == "[vdso]")
+      for (const auto &[Name, Kind] : Clocks)
+        if (Dl_info Info; dladdr(dlsym(Own, Name), &Info))
+          Models[Its.Begin + reinterpret_cast<uint64_t>(Info.dli_saddr) -
+                 reinterpret_cast<uint64_t>(Info.dli_fbase)] = Kind;
 }
 
 uint64_t Library::resolve(StringRef Name) {
@@ -243,19 +267,6 @@ Event Library::finish(Value Result, Event Effect) {
     return Effect;
   M.set(reg::AX, Result);
   return M.returnToCaller();
-}
-
-std::optional<std::string> Library::readString(Value Address) {
-  std::string Text;
-  for (; !Address.L && --M.Budget > 0; ++Address.Bits) {
-    const Value Byte = M.peek(Address.Bits, 1);
-    if (Byte.L)
-      break;
-    if (!Byte.Bits)
-      return Text;
-    Text += char(Byte.Bits);
-  }
-  return std::nullopt;
 }
 
 //===-- Allocation --------------------------------------------------------===//
@@ -339,7 +350,7 @@ Event Library::release(Value Pointer) {
   return finish({});
 }
 
-//===-- Streams and files -------------------------------------------------===//
+//===-- Streams -----------------------------------------------------------===//
 
 std::optional<int> Library::descriptorOf(Value Stream) {
   const StreamLayout Layout(M.Word);
@@ -352,17 +363,6 @@ std::optional<int> Library::descriptorOf(Value Stream) {
   return M.peek(Stream.Bits + Layout.Descriptor, 4).Bits;
 }
 
-/// Returns false if the output may fail, or the thread may read it back.
-bool Library::noteOutput(int Descriptor) {
-  const OpenFile &F = M.P.file(Descriptor);
-  ++Seen.Outputs;
-  Seen.WritesPipe |= F.K == OpenFile::Pipe;
-  if (F.K == OpenFile::Regular)
-    FilesWritten.insert(F.Inode);
-  return F.IsWritable && F.K != OpenFile::Other &&
-         !M.Mem.FilesRead.count(F.Inode);
-}
-
 void Library::discardOutput() {
   const StreamLayout Layout(M.Word);
   for (const uint64_t Stream : OutputStreams) {
@@ -371,7 +371,7 @@ void Library::discardOutput() {
         !Fails)
       continue;
     if (const std::optional<int> Descriptor = descriptorOf({Stream});
-        Descriptor && noteOutput(*Descriptor)) {
+        Descriptor && M.kernel().noteOutput(*Descriptor)) {
       // A full buffer makes the next output reach the kernel.
       M.poke(Stream + Layout.WritePointer, M.Word,
              Fails ? M.peek(Stream + Layout.WriteEnd, M.Word) : Base);
@@ -384,7 +384,7 @@ void Library::discardOutput() {
 std::optional<Event> Library::putBytes(Value Stream, Value Result) {
   const std::optional<int> Descriptor = descriptorOf(Stream);
   if ((Result.L && !SkipsFormatting) || Fails || !Descriptor ||
-      !noteOutput(*Descriptor))
+      !M.kernel().noteOutput(*Descriptor))
     return std::nullopt;
   Seen.SkippedFormats += Result.L != Known;
   M.poke(Stream.Bits + StreamLayout(M.Word).Position, 8, {UINT64_MAX});
@@ -392,7 +392,7 @@ std::optional<Event> Library::putBytes(Value Stream, Value Result) {
 }
 
 std::optional<Event> Library::print(Value Stream, Value Format) {
-  const std::optional<std::string> Text = readString(Format);
+  const std::optional<std::string> Text = M.readString(Format);
   return Text && onlyReadsArguments(*Text)
              ? putBytes(Stream, {Text->size(), Unknown})
              : std::nullopt;
@@ -402,7 +402,7 @@ std::optional<Event> Library::print(Value Stream, Value Format) {
 /// destination becomes unknown.
 std::optional<Event> Library::printToString(unsigned FormatIndex) {
   const std::optional<std::string> Text =
-      M.IsAbstract && !IsFormatting ? readString(argument(FormatIndex))
+      M.IsAbstract && !IsFormatting ? M.readString(argument(FormatIndex))
                                     : std::nullopt;
   if (!Text || !onlyReadsArguments(*Text))
     return std::nullopt;
@@ -421,131 +421,8 @@ std::optional<Event> Library::printToString(unsigned FormatIndex) {
 std::optional<Event> Library::measureString() {
   if (!M.IsAbstract || M.Others.HasThreads)
     return std::nullopt;
-  const std::optional<std::string> Text = readString(argument(0));
+  const std::optional<std::string> Text = M.readString(argument(0));
   return finish(Text ? Value{Text->size()} : Value{0, Unknown});
-}
-
-const OpenFile *Library::inputFile(Value Descriptor) {
-  const OpenFile &F = M.P.file(Descriptor.Bits);
-  if (Descriptor.L || !F.IsReadable || F.Index >= reg::MaxFiles)
-    return nullptr;
-  if (F.K == OpenFile::Null)
-    return Readers[0] = &F;
-  // Two descriptors may share one position.
-  if (F.Copy < 0 || FilesWritten.count(F.Inode) ||
-      Readers.try_emplace(F.Inode, &F).first->second != &F)
-    return nullptr;
-  M.Mem.FilesRead.insert(F.Inode);
-  return &F;
-}
-
-static Slice distanceOf(const OpenFile &F) {
-  return {uint16_t(reg::Positions + 8 * F.Index), 8};
-}
-
-Event Library::readFile(Value Descriptor, Value To, Value Size,
-                        const Value *Offset) {
-  const OpenFile *F = inputFile(Descriptor);
-  if (!F)
-    return Event::Waits;
-  const Value Distance = M.get(distanceOf(*F)),
-              From = Offset ? *Offset
-                            : Value{F->Position + Distance.Bits, Distance.L};
-  const uint64_t Left = F->Size - std::min(From.Bits, F->Size),
-                 Count = std::min(Size.Bits, Left);
-  if (From.L || (Left && (Size.L || To.L)) || int64_t(From.Bits) < 0)
-    return Event::Unsupported;
-  if ((M.Budget -= Count / 4) < 0)
-    return Event::OutOfBudget;
-  Page Data;
-  for (uint64_t Done = 0; Done < Count; Done += PageSize)
-    if (const ssize_t Part = std::min(PageSize, Count - Done);
-        pread(F->Copy, Data.Values, Part, From.Bits + Done) != Part ||
-        !M.write(To.Bits + Done, Part, Data.Values, Data.Labels))
-      return Event::Unsupported;
-  Seen.BytesRead += Count;
-  if (Offset && M.OnAccess && Count) // Shows that the input advances.
-    M.OnAccess(From.Bits | uint64_t(1) << 62, 1, false);
-  if (!Offset)
-    M.set(distanceOf(*F), {Distance.Bits + Count});
-  M.set(reg::AX, {Count});
-  return Event::None;
-}
-
-Event Library::seekFile(Value Descriptor, Value Offset, Value Whence) {
-  const OpenFile *F = inputFile(Descriptor);
-  if (!F || F->K != OpenFile::Regular)
-    return Event::Waits;
-  const Value Distance = M.get(distanceOf(*F));
-  if (Offset.L || Whence.L || Whence.Bits > SEEK_END ||
-      (Distance.L && Whence.Bits == SEEK_CUR))
-    return Event::Unsupported;
-  const uint64_t Origins[] = {0, F->Position + Distance.Bits, F->Size};
-  const int64_t To = Origins[Whence.Bits] + Offset.Bits;
-  if (To >= int64_t(1) << 40) // The limit depends on the file system.
-    return Event::Unsupported;
-  if (To >= 0)
-    M.set(distanceOf(*F), {To - F->Position});
-  M.set(reg::AX, {uint64_t(To < 0 ? -EINVAL : To)});
-  return Event::None;
-}
-
-Event Library::describeFile(Value Descriptor, Value To) {
-  const OpenFile *F = inputFile(Descriptor);
-  struct stat Status;
-  if (!F || To.L || fstat(F->Copy, &Status) ||
-      M.fill(To, {0, Unknown}, {sizeof Status}) != Event::None)
-    return Event::Waits;
-  // A program may wait for any other attribute to change.
-  M.poke(To.Bits + offsetof(struct stat, st_mode), 4, {Status.st_mode});
-  M.poke(To.Bits + offsetof(struct stat, st_size), 8, {F->Size});
-  M.set(reg::AX, {});
-  return Event::None;
-}
-
-Event Library::writeFile(Value Descriptor, Value Size) {
-  if (Descriptor.L || !noteOutput(Descriptor.Bits))
-    return Event::Waits;
-  M.set(reg::AX, Fails ? Value{uint64_t(-ENOSPC)} : Size);
-  return Event::None;
-}
-
-Event Library::systemCall() {
-  const auto Argument = [&](unsigned N, uint16_t Size = 0) {
-    constexpr uint16_t Wide[] = {reg::DI, reg::SI, reg::DX, reg::R10},
-                       Narrow[] = {reg::BX, reg::CX, reg::DX, reg::SI};
-    return M.get({M.Word == 8 ? Wide[N] : Narrow[N], Size ? Size : M.Word});
-  };
-  const Value Number = M.get(reg::AX), Fourth = Argument(3);
-  const auto Is = [&](uint64_t Wide, uint64_t Narrow = UINT64_MAX) {
-    return !Number.L && Number.Bits == (M.Word == 8 ? Wide : Narrow);
-  };
-  if (Is(SYS_exit_group, 252) || Is(SYS_exit, 1))
-    return Event::Ends;
-  if (IgnoresSystemCalls) {
-    Seen.Disrupts |= !Is(SYS_write, 4) && !Is(SYS_wait4, 114) &&
-                     !Is(SYS_rt_sigaction, 174) &&
-                     !Is(SYS_rt_sigprocmask, 175) && !Is(SYS_setitimer, 104) &&
-                     !Is(SYS_alarm, 27);
-    M.set(reg::AX, {0, Unknown});
-    return Event::None;
-  }
-  if (Is(SYS_read, 3) || Is(SYS_pread64))
-    return readFile(Argument(0, 4), Argument(1), Argument(2),
-                    Is(SYS_pread64) ? &Fourth : nullptr);
-  if (Is(SYS_lseek))
-    return seekFile(Argument(0, 4), Argument(1), Argument(2, 4));
-  if (Is(SYS_fstat) || (Is(SYS_newfstatat) && readString(Argument(1)) == ""))
-    return describeFile(Argument(0, 4), Argument(Is(SYS_fstat) ? 1 : 2));
-  if (Is(SYS_write, 4))
-    return writeFile(Argument(0, 4), Argument(2));
-  // For sigsetjmp(). The analysis of handlers does not depend on the mask.
-  if (Is(SYS_rt_sigprocmask, 175) && !Argument(2).L) {
-    M.poke(Argument(2).Bits, 8, {0, Unknown});
-    M.set(reg::AX, {});
-    return Event::None;
-  }
-  return Event::Waits;
 }
 
 /// Only a critical section that begins and ends within the emulation, and is not
@@ -573,6 +450,23 @@ std::optional<Event> Library::applyModel(uint8_t Kind) {
     return Event::Undefined;
   case Exits:
     return Event::Ends;
+  case Aborts:
+    if (!IgnoresAborts || !M.IsAbstract)
+      return Event::Ends;
+    Seen.Aborts = true;
+    return Event::Undefined;
+  case Logs:
+    ++M.kernel().Seen.Outputs;
+    return M.returnToCaller();
+  case Time:
+  case GetTimeOfDay:
+  case ClockGetTime: {
+    const Event Effect =
+        M.kernel().emulate(Kind == Time           ? SYS_time
+                           : Kind == GetTimeOfDay ? SYS_gettimeofday
+                                                  : SYS_clock_gettime);
+    return finish(M.get(reg::AX), Effect);
+  }
   case Polls:
     return Event::Waits;
   case Synchronizes:

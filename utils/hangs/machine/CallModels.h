@@ -1,4 +1,4 @@
-//===- CallModels.h - Models of system calls and of some functions -*- C++ -*-===//
+//===- CallModels.h - Models of some functions ------------------*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
 // Libraries are emulated like any other code. A function has a model only if
@@ -6,9 +6,7 @@
 // and fuzzers), if it synchronizes, or if it is commonly applied to a growing
 // buffer. An instrumented function never has one.
 //
-// Allocations and output are assumed to succeed. Of all other system calls,
-// only sigprocmask() and those that read, seek or describe a regular file or an
-// exhausted pipe are modeled.
+// Allocations and output are assumed to succeed.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,27 +27,22 @@ public:
   uint8_t modelAt(uint64_t PC);
   /// Applies a model. Returns nothing if the real code must be emulated.
   std::optional<Event> call(uint8_t Model);
-  Event systemCall();
   /// Empties the buffers of the streams that write to files.
   void discardOutput();
-
-  bool readsDescriptors() const { return !Readers.empty(); }
 
   bool HasAFL = false;
   /// If set, printf() and puts() are not emulated. That is much faster, and works for
   /// unknown arguments, but the result is unknown.
   bool SkipsFormatting = true;
   bool Fails = false; ///< If set, allocations and output fail.
-  /// If set, other system calls have unknown results and no effect. That is
-  /// unsound.
-  bool IgnoresSystemCalls = false;
+  /// If set, a path that aborts or fails an assertion is dropped like one with
+  /// undefined behavior, unless it is the path of the real execution.
+  bool IgnoresAborts = false;
 
   /// What has been emulated so far, on any path.
   struct {
-    uint64_t Allocations = 0, Reallocations = 0, BytesRead = 0, Outputs = 0,
-             SkippedFormats = 0;
-    bool WritesPipe = false;
-    bool Disrupts = false; ///< An ignored system call may affect the thread.
+    uint64_t Allocations = 0, Reallocations = 0, SkippedFormats = 0;
+    bool Aborts = false; ///< Such a path has been dropped.
   } Seen;
 
 private:
@@ -57,7 +50,7 @@ private:
   Value argument(unsigned Index, uint16_t Size = 0);
   Event finish(Value Result, Event Effect = Event::None);
   uint64_t resolve(llvm::StringRef Name);
-  std::optional<std::string> readString(Value Address);
+  void findClocks();
 
   Event changeLock(Value Mutex, bool Acquires);
 
@@ -67,24 +60,16 @@ private:
   Event release(Value Pointer);
 
   std::optional<int> descriptorOf(Value Stream);
-  bool noteOutput(int Descriptor);
   std::optional<Event> print(Value Stream, Value Format);
   std::optional<Event> printToString(unsigned FormatIndex);
   std::optional<Event> putBytes(Value Stream, Value Result);
-  Event describeFile(Value Descriptor, Value To);
   std::optional<Event> measureString();
-  const OpenFile *inputFile(Value Descriptor);
-  Event readFile(Value Descriptor, Value To, Value Size, const Value *Offset);
-  Event seekFile(Value Descriptor, Value Offset, Value Whence);
-  Event writeFile(Value Descriptor, Value Size);
 
   Machine &M;
   State &S;
   llvm::StringMap<Symbol> Symbols, SystemSymbols;
   llvm::DenseMap<uint64_t, uint8_t> Models;
   llvm::DenseMap<uint64_t, llvm::StringRef> Interceptors;
-  llvm::DenseSet<uint64_t> FilesWritten;              ///< Inodes.
-  llvm::DenseMap<uint64_t, const OpenFile *> Readers; ///< By inode.
   std::vector<uint64_t> OutputStreams;
   bool IsFormatting = false;
 };

@@ -3,6 +3,7 @@
 
 #include "hangs/machine/Machine.h"
 #include "hangs/machine/CallModels.h"
+#include "hangs/machine/Kernel.h"
 #include "hangs/pass/Markers.h"
 #include "llvm/Support/SaveAndRestore.h"
 #include <cpuid.h>
@@ -12,7 +13,6 @@ using namespace llvm;
 
 namespace transver::hangs {
 
-constexpr Slice FlagsRegister = {reg::Flags, 2};
 constexpr unsigned MXCSROffset = 24, MXCSRStatusBits = 0x3f;
 
 static State &createLowState() {
@@ -44,8 +44,8 @@ static void readExtendedState(const uint8_t *Area, uint8_t *Registers) {
   }
 }
 
-Machine::Machine(Process &P)
-    : P(P), Mem(P), Word(P.Request.WordSize), S(createLowState()),
+Machine::Machine(Process &P, Descriptors &Files)
+    : P(P), Files(Files), Mem(P), Word(P.Request.WordSize), S(createLowState()),
       AddressMask(maskTrailingOnes<uint64_t>(8 * Word)),
       Decode(Word, S.Registers.Values) {
   const HangRequest &Request = P.Request;
@@ -57,6 +57,7 @@ Machine::Machine(Process &P)
   __builtin_ia32_ldmxcsr(readInteger(Request.ExtendedState + MXCSROffset, 4));
   S.PC = Request.PC;
   Mem.Stack = {S.sp() - (8 << 20), S.sp() + (8 << 20)};
+  Os = std::make_unique<Kernel>(*this);
   Lib = std::make_unique<Library>(*this);
   Lib->findFunctions();
 }
@@ -78,6 +79,13 @@ void Machine::restore(const State &Saved) {
   Cache.fill({});
   ZeroFlagKnownAt = 0;
   S = Saved;
+}
+
+void Machine::freeze() {
+  Others = {};
+  Volatile.clear();
+  Cache.fill({});
+  Mem.freeze();
 }
 
 //===-- Memory ------------------------------------------------------------===//
@@ -134,6 +142,19 @@ Value Machine::peek(uint64_t Address, uint16_t Size) {
   return read(Address, Size, Bytes.Values, Bytes.Labels)
              ? Bytes.get({0, Size}, Word)
              : Value{0, Unknown};
+}
+
+std::optional<std::string> Machine::readString(Value Address) {
+  std::string Text;
+  for (; !Address.L && --Budget > 0; ++Address.Bits) {
+    const Value Byte = peek(Address.Bits, 1);
+    if (Byte.L)
+      break;
+    if (!Byte.Bits)
+      return Text;
+    Text += char(Byte.Bits);
+  }
+  return std::nullopt;
 }
 
 bool Machine::poke(uint64_t Address, uint16_t Size, Value V) {
@@ -235,25 +256,6 @@ Event Machine::fill(Value To, Value Byte, Value Size) {
   return Event::None;
 }
 
-/// Pointer arithmetic is assumed to stay within its object.
-Label Machine::labelOfSum(Value A, Value B) {
-  if (!A.L && !B.L)
-    return Known;
-  if (B.L == Buffer || (A.L == Unknown && !B.L))
-    std::swap(A, B);
-  // The optimizer may add the distance between two objects to a pointer.
-  if (A.L == Buffer)
-    return B.L == Unknown ||
-                   (!B.L && isIntN(24 + Word, SignExtend64(B.Bits, 8 * Word)))
-               ? Buffer
-               : Unknown;
-  const Block *Around = A.L ? nullptr : Mem.pointeeOf(A.Bits);
-  if (!Around)
-    return Unknown;
-  S.summarize(*Around);
-  return Buffer;
-}
-
 Value Machine::addressOf(const Instruction &I, bool MayWrite) {
   Value Address = get(I.Base);
   if (I.Index.Size) {
@@ -271,12 +273,6 @@ Value Machine::addressOf(const Instruction &I, bool MayWrite) {
 }
 
 //===-- Instructions ------------------------------------------------------===//
-
-/// A write of 32 bits clears the rest of a general-purpose register.
-static Slice clearedBy(Slice Written) {
-  return {uint16_t(Written.Offset + 4),
-          uint16_t(Written.Size == 4 && Written.Offset < reg::Flags ? 4 : 0)};
-}
 
 void Machine::set(Slice To, Value V) {
   S.Registers.set(To, V);
@@ -334,77 +330,6 @@ const Instruction &Machine::fetch() {
     Found = &I;
   }
   return *(Next = *Link = Found);
-}
-
-/// Returns a bit for each known byte of the result of \p I, which has lanes. The
-/// optimizer keeps a narrow counter in a wide register, whose other bytes grow.
-static uint64_t knownBytesOf(const Instruction &I, const RegisterFile &R) {
-  uint64_t Mask = 0;
-  bool IsKnown = true;
-  for (unsigned At = 0; At < I.Outputs[0].Size; ++At) {
-    IsKnown |= At % I.Lane == 0;
-    for (const Slice Input : I.Inputs)
-      IsKnown &= !R.Labels[Input.Offset + At];
-    const bool IsCleared = I.Rule == Instruction::And && !I.Last.Size &&
-                           !uint8_t(I.Immediate >> 8 * At);
-    Mask |= uint64_t(IsKnown || IsCleared) << At;
-  }
-  return Mask;
-}
-
-void Machine::executeWithUnknowns(const Instruction &I) {
-  RegisterFile &R = S.Registers;
-  if (I.Rule == Instruction::Shuffle && R.isKnown(I.FlagsRead)) {
-    const auto Exchange = [&] {
-      std::swap_ranges(R.Values, R.Values + reg::Flags, R.Labels);
-      std::swap_ranges(R.Values + reg::Vectors, R.Values + reg::End,
-                       R.Labels + reg::Vectors);
-    };
-    runStub(I);
-    Exchange();
-    runStub(I);
-    Exchange();
-    Budget -= 10;
-    return;
-  }
-  const Value A = operand(I, I.First), B = operand(I, I.Last);
-  if (A.L == Buffer && ((I.Rule == Instruction::Test && I.First == I.Last) ||
-                        (I.Rule == Instruction::Compare && !B.L && !B.Bits))) {
-    R.set(FlagsRegister, {}); // It is greater than null.
-    return;
-  }
-  // Pointers to different objects are unequal, but their order is unknown.
-  if (const Value Other = A.L == Buffer ? B : A;
-      I.Rule == Instruction::Compare && (A.L == Buffer || B.L == Buffer) &&
-      !Other.L && !Mem.blockAt(Other.Bits)) {
-    R.set(FlagsRegister, {});
-    R.label({reg::Flags, 1}, Unknown);
-    return;
-  }
-  // The optimizer evaluates both operands of `pointer || !size`.
-  if (I.Rule == Instruction::Or || I.Rule == Instruction::And ||
-      I.Rule == Instruction::Test)
-    for (const Value V : {A, B})
-      if (!V.L && (V.Bits != 0) == (I.Rule == Instruction::Or))
-        ZeroFlagKnownAt = I.end();
-  Label Result = Unknown;
-  if (I.First.Size == Word && I.Inputs.size() == 1 && A.L == Buffer &&
-      (I.Rule == Instruction::Add || I.Rule == Instruction::Subtract))
-    Result = Buffer;
-  else if (I.First.Size == Word && I.Rule == Instruction::Add)
-    Result = labelOfSum(A, B);
-  const uint64_t KnownBytes =
-      Result == Unknown && I.Lane ? knownBytesOf(I, R) : 0;
-  // A division by an unknown number is assumed not to trap.
-  if (I.Rule != Instruction::Divide)
-    runStub(I);
-  for (const Slice Output : I.Outputs) {
-    R.label(Output, Result);
-    for (uint64_t Rest = KnownBytes; Rest; Rest &= Rest - 1)
-      R.Labels[Output.Offset + __builtin_ctzll(Rest)] = Known;
-    R.set(clearedBy(Output), {});
-  }
-  R.label(I.FlagsChanged, Unknown);
 }
 
 inline Event Machine::executeNative(const Instruction &I) {
@@ -526,7 +451,7 @@ Event Machine::executeRare(const Instruction &I) {
     return !New.L && New.Bits == Modes ? Event::None : Event::Unsupported;
   }
   case Instruction::SystemCall:
-    return Lib->systemCall();
+    return Os->call();
   case Instruction::ReadsClock:
     return Event::Waits;
   default:
@@ -596,7 +521,8 @@ inline Event Machine::execute(const Instruction &I) {
   case Instruction::VolatileLoad:
     V = addressOf(I, false);
     if (const Mapping *Around = P.mappingAt(V.Bits);
-        Others.HasThreads || Others.HasHandlers || (Around && Around->IsShared))
+        Others.HasThreads || Others.HasHandlers ||
+        (Around && Around->IsShared && !isFrozen()))
       Volatile.insert(V.Bits & INT64_MAX);
     break;
   case Instruction::Nop:

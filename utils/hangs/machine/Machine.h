@@ -14,12 +14,14 @@
 #define TRANSVER_HANGS_MACHINE_MACHINE_H
 
 #include "hangs/machine/Decoder.h"
+#include "hangs/machine/Descriptors.h"
 #include "hangs/machine/Memory.h"
 #include <deque>
 #include <optional>
 
 namespace transver::hangs {
 
+class Kernel;
 class Library;
 
 constexpr uint16_t ArgumentRegisters[] = {reg::DI, reg::SI, reg::DX,
@@ -46,8 +48,8 @@ struct Head {
   /// address of a recursive call, whose callee has just been entered.
   uint64_t PC = 0;
   bool IsCall = false;
-  uint32_t FirstLoop = 0, LastLoop = 0; ///< See HangLoop.
-  bool HasExit = false;                 ///< Likewise.
+  uint32_t FirstLoop = 0, LastLoop = 0;      ///< See HangLoop.
+  bool HasExit = false, IsRecursion = false; ///< Likewise.
 };
 
 /// What may change the memory of the process while the thread runs.
@@ -58,10 +60,11 @@ struct Interference {
 class Machine {
 public:
   /// Starts in the state of the suspended thread.
-  explicit Machine(Process &P);
+  Machine(Process &P, Descriptors &Files);
   ~Machine();
 
   Process &P;
+  Descriptors &Files;
   Memory Mem;
   const uint16_t Word; ///< The size of a pointer.
   Head Target;
@@ -73,6 +76,12 @@ public:
   bool IsAbstract = false;
   /// If set, a store to an unknown address is dropped. That is unsound.
   bool DropsUnknownStores = false;
+  /// The last comparison in the first frame that an unknown operand could not
+  /// affect, because it has fewer bytes than the other one needs.
+  struct {
+    uint64_t Bound = 0;
+    unsigned Bits = 0;
+  } OutOfRange;
 
   /// If set, is called for each access of memory at a known address, except for
   /// those of push, pop, call and return.
@@ -82,6 +91,12 @@ public:
   State save();
   void restore(const State &Saved);
   Library &library() { return *Lib; }
+  Kernel &kernel() { return *Os; }
+  /// From now on, nothing outside of the thread changes: no clock, no
+  /// descriptor and no shared memory. That is unsound. Saved states stay valid
+  /// only if they have written no memory.
+  void freeze();
+  bool isFrozen() const { return Mem.isFrozen(); }
 
   /// Returns the instruction that step() executes.
   const Instruction &next() {
@@ -105,14 +120,19 @@ public:
   /// Reads up to eight bytes. The result is unknown if they are not mapped.
   Value peek(uint64_t Address, uint16_t Size);
   bool poke(uint64_t Address, uint16_t Size, Value V);
+  /// Returns nothing if a byte of the string is unknown.
+  std::optional<std::string> readString(Value Address);
 
 private:
+  friend class Kernel;
   friend class Library;
 
   const Instruction &fetch();
   Event execute(const Instruction &I);
   Event executeNative(const Instruction &I);
   void executeWithUnknowns(const Instruction &I);
+  void compareRanges(const Instruction &I, uint64_t A, uint64_t B,
+                     uint64_t LabelsOfA, uint64_t LabelsOfB);
   Event executeTransfer(const Instruction &I);
   Event executeString(const Instruction &I);
   Event executeRare(const Instruction &I);
@@ -157,6 +177,7 @@ private:
   uint64_t ZeroFlagKnownAt = 0;
   std::array<CachedPage, 128> Cache;
   llvm::DenseSet<uint64_t> Volatile; ///< The addresses that have been marked.
+  std::unique_ptr<Kernel> Os;
   std::unique_ptr<Library> Lib;
 };
 

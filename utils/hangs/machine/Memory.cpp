@@ -28,7 +28,9 @@ PageKind Memory::classify(const Mapping &M) const {
   if (hasPrefix(M.Path, "[vvar"))
     return PageKind::External;
   // A file that is mapped for reading is treated like one that is read.
-  if (M.IsShared && !Private.contains(M.Begin) &&
+  const bool IsDevice = isListed(M.Path, "/dev/* /sys/*") &&
+                        !isListed(M.Path, "/dev/zero* /dev/shm/*");
+  if (M.IsShared && !Private.contains(M.Begin) && (!IsFrozen || IsDevice) &&
       (M.IsWritable || !hasPrefix(M.Path, "/") ||
        isListed(M.Path, "/dev/* /sys/* /SYSV* /memfd*") ||
        StringRef(M.Path).contains("(deleted)") ||
@@ -68,6 +70,12 @@ const Memory::InitialPage &Memory::initialPage(uint64_t Number) {
     Result.Kind = PageKind::Writable;
   }
   return Result;
+}
+
+void Memory::freeze() {
+  IsFrozen = true;
+  Initial.clear();
+  WrittenByHandlers.clear();
 }
 
 bool Memory::addWriteOfHandler(uint64_t Address) {
@@ -120,6 +128,16 @@ const Block *Memory::allocateCopy(const Block &Origin, uint64_t Size) {
   // The first page must not have been used yet.
   HeapTop += 2 * PageSize;
   return addEmulatedBlock({0, alignTo(2 * Size, 4096), 0, 0, &Origin});
+}
+
+std::vector<const Block *> Memory::blocksSince(const State &New,
+                                               const State &Old) const {
+  std::vector<const Block *> Found;
+  for (const std::vector<const Block *> &All : Classes)
+    copy_if(All, std::back_inserter(Found), [&](const Block *B) {
+      return B && New.isAllocated(*B) && !Old.isAllocated(*B);
+    });
+  return Found;
 }
 
 void Memory::release(State &S, const Block &B) {
@@ -195,9 +213,9 @@ bool Memory::join(State &New, const State &Old) {
   for (const Block *B : Old.Summarized)
     New.summarize(*B);
   // The labels of the flags do not correspond to the bytes of their value.
-  constexpr Slice Flags = {reg::Flags, 2};
-  if (New.Registers.get(Flags, 8).Bits != Old.Registers.get(Flags, 8).Bits)
-    New.Registers.label(Flags, Unknown);
+  if (New.Registers.get(FlagsRegister, 8).Bits !=
+      Old.Registers.get(FlagsRegister, 8).Bits)
+    New.Registers.label(FlagsRegister, Unknown);
   bool Grows =
       joinBytes(New.Registers, Old.Registers, 0, reg::Operand, New, Old);
   for (const uint64_t Number : differingPages(New, Old))

@@ -51,6 +51,9 @@ public:
   /// Like allocate(), but the block is initially a copy of \p Origin as the
   /// process has it.
   const Block *allocateCopy(const Block &Origin, uint64_t Size);
+  /// Returns the blocks that \p New has allocated and \p Old has not, by size.
+  std::vector<const Block *> blocksSince(const State &New,
+                                         const State &Old) const;
   void release(State &S, const Block &B);
   /// Records the bounds of an allocation of the process.
   const Block &addBlock(uint64_t Begin, uint64_t Size);
@@ -79,6 +82,10 @@ public:
     return WrittenByHandlers.count(Address);
   }
 
+  /// Treats shared memory, and what handlers write, like all other memory.
+  void freeze();
+  bool isFrozen() const { return IsFrozen; }
+
   /// These must be set before their pages are used. Stack is memory into which
   /// the stack may grow. Private is shared memory that does not change.
   AddressRange Shadow, Stack, Private;
@@ -101,6 +108,7 @@ private:
   std::map<uint64_t, Block> Blocks;
   std::array<std::vector<const Block *>, 34> Classes;
   unsigned ProcessBlocks = 0;
+  bool IsFrozen = false;
 };
 
 } // namespace transver::hangs

@@ -5,12 +5,7 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
-#include <fcntl.h>
-#include <linux/magic.h>
-#include <poll.h>
 #include <sys/stat.h>
-#include <sys/sysmacros.h>
-#include <sys/vfs.h>
 #include <unistd.h>
 
 using namespace llvm;
@@ -30,7 +25,7 @@ bool isListed(StringRef Name, StringRef Patterns) {
   return false;
 }
 
-static std::string readText(const Twine &Path) {
+std::string readText(const Twine &Path) {
   const auto Buffer = MemoryBuffer::getFileAsStream(Path);
   return Buffer ? (*Buffer)->getBuffer().str() : "";
 }
@@ -42,7 +37,7 @@ static uint64_t numberAfter(StringRef Key, StringRef Text) {
   return Value;
 }
 
-static std::vector<std::string> listDirectory(const Twine &Path) {
+std::vector<std::string> listDirectory(const Twine &Path) {
   std::vector<std::string> Entries;
   std::error_code Error;
   for (sys::fs::directory_iterator It(Path, Error, false), End;
@@ -52,9 +47,8 @@ static std::vector<std::string> listDirectory(const Twine &Path) {
   return Entries;
 }
 
-static std::vector<Mapping> readMappings(const Twine &Path) {
+static std::vector<Mapping> parseMappings(StringRef Text) {
   std::vector<Mapping> Mappings;
-  const std::string Text = readText(Path);
   for (const StringRef Line : split(Text, "\n")) {
     SmallVector<StringRef, 6> Fields;
     Line.split(Fields, ' ', 5);
@@ -74,13 +68,29 @@ static std::vector<Mapping> readMappings(const Twine &Path) {
   return Mappings;
 }
 
-Process::Process(const HangRequest &Request, int Memory)
-    : Request(Request), Memory(Memory),
-      Owner("../" + utostr(numberAfter("PPid:", readText("status")))),
-      Mappings(readMappings("maps")) {}
+bool receive(int Pipe, void *Into, size_t Size) {
+  for (ssize_t Count; Size && (Count = read(Pipe, Into, Size)) > 0;
+       Size -= Count)
+    Into = static_cast<char *>(Into) + Count;
+  return !Size;
+}
+
+Process::Process(const HangRequest &Request, int Input)
+    : Request(Request), Input(Input),
+      Id(numberAfter("PPid:", readText("status"))), Owner("../" + itostr(Id)) {
+  SmallString<0> Text;
+  consumeError(sys::fs::readNativeFileToEOF(Request.Maps, Text));
+  Mappings = parseMappings(Text);
+}
 
 bool Process::read(uint64_t Address, void *Into, size_t Size) const {
-  return pread(Memory, Into, Size, Address) == ssize_t(Size);
+  if (Request.Memory >= 0)
+    return pread(Request.Memory, Into, Size, Address) == ssize_t(Size);
+  const HangQuery Query = {Address, Size};
+  int32_t Count = 0;
+  return write(Request.Output, &Query, sizeof Query) == sizeof Query &&
+         receive(Input, &Count, sizeof Count) && receive(Input, Into, Size) &&
+         size_t(Count) == Size;
 }
 
 const Mapping *Process::mappingAt(uint64_t Address) const {
@@ -144,14 +154,12 @@ template <class Visitor> static void visitSymbols(const Module *M, Visitor V) {
 }
 
 void Process::forEachSymbol(function_ref<void(StringRef, Symbol, bool)> Visit) {
-  SmallString<128> Executable;
-  sys::fs::real_path("exe", Executable);
   DenseSet<uint64_t> Seen;
   for (const StringRef Names :
        {"", "libclang_rt* libasan* libtransver* libjemalloc* libtcmalloc*",
         "libc.so* libc-2* libm.so* libm-2* libpthread*"})
     for (const Mapping &M : Mappings)
-      if ((M.Path == Executable ||
+      if ((M.Path == Request.Executable ||
            isListed(sys::path::filename(M.Path), Names)) &&
           Seen.insert(M.Inode).second)
         visitSymbols(moduleAt(M.Begin), [&](StringRef Name, Symbol S, size_t) {
@@ -194,41 +202,16 @@ bool Process::hasArgument(StringRef Argument) const {
   return StringRef(readText("cmdline")).contains(Argument);
 }
 
-const OpenFile &Process::file(int Descriptor) {
-  const auto [Entry, IsNew] = Files.try_emplace(Descriptor);
-  OpenFile &F = Entry->second;
-  if (!IsNew)
-    return F;
-  const std::string Path = "fd/" + itostr(Descriptor);
-  struct stat Status;
-  struct statfs System;
-  if (stat(Path.c_str(), &Status) || statfs(Path.c_str(), &System))
-    return F;
-  const std::string Info = readText("fdinfo/" + itostr(Descriptor));
-  const uint64_t Flags = numberAfter("flags:", Info);
-  F.Index = Files.size() - 1;
-  F.Position = numberAfter("pos:", Info);
-  F.Size = Status.st_size;
-  F.Inode = Status.st_ino;
-  F.IsReadable = (Flags & O_ACCMODE) != O_WRONLY;
-  F.IsWritable = (Flags & O_ACCMODE) != O_RDONLY;
-  if (S_ISCHR(Status.st_mode)) {
-    F.K = Status.st_rdev == makedev(1, 3) ? OpenFile::Null
-          : Flags & O_NONBLOCK            ? OpenFile::Other
-                                          : OpenFile::Terminal;
-  } else if (S_ISFIFO(Status.st_mode) && F.IsWritable) {
-    F.K = Flags & O_NONBLOCK ? OpenFile::Other : OpenFile::Pipe;
-  } else if (System.f_type == PIPEFS_MAGIC) {
-    pollfd Pipe = {open(Path.c_str(), O_RDONLY | O_NONBLOCK), POLLIN, 0};
-    if (poll(&Pipe, 1, 0) == 1 && Pipe.revents == POLLHUP)
-      F.K = OpenFile::Null;
-  } else if (S_ISREG(Status.st_mode) &&
-             // The kernel generates the files of a file system without blocks.
-             (System.f_blocks || System.f_type == TMPFS_MAGIC)) {
-    F.K = OpenFile::Regular;
-    F.Copy = F.IsReadable ? open(Path.c_str(), O_RDONLY) : -1;
-  }
-  return F;
+std::map<int, bool> Process::children() const {
+  const uint64_t Helper = numberAfter("\nPid:", readText("status"));
+  std::map<int, bool> Children;
+  for (const std::string &Other : listDirectory(".."))
+    if (const std::string Status = readText(Other + "/status");
+        numberAfter("PPid:", Status) == uint64_t(Id))
+      Children[numberAfter("\nPid:", Status)] =
+          StringRef(Status).contains("(zombie)");
+  Children.erase(Helper);
+  return Children;
 }
 
 bool Process::hasWriter(const DenseSet<uint64_t> &Inodes) const {
@@ -250,9 +233,10 @@ bool Process::hasWriter(const DenseSet<uint64_t> &Inodes) const {
     return (Parent == Owner &&
             !hasPrefix(readText(Other + "/comm"), "llvm-symbolizer")) ||
            any_of(listDirectory(Other + "/fd"), IsWritten) ||
-           any_of(readMappings(Other + "/maps"), [&](const Mapping &M) {
-             return M.IsShared && M.IsWritable && Inodes.count(M.Inode);
-           });
+           any_of(parseMappings(readText(Other + "/maps")),
+                  [&](const Mapping &M) {
+                    return M.IsShared && M.IsWritable && Inodes.count(M.Inode);
+                  });
   });
 }
 

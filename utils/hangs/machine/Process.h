@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The examined thread is suspended. The analyzer's working directory is the
-// entry in /proc of a helper that shares the program's memory and open files
+// entry in /proc of a helper that shares the program's memory
 // (runtime/hangs/probe.c).
 //
 //===----------------------------------------------------------------------===//
@@ -40,30 +40,22 @@ struct Module {
   uint64_t Bias = 0; ///< Converts the file's addresses to those of the process.
 };
 
+/// Returns the text of a file in /proc, or "".
+std::string readText(const llvm::Twine &Path);
+/// Returns the paths of the entries of \p Path whose names are numbers.
+std::vector<std::string> listDirectory(const llvm::Twine &Path);
+/// Reads \p Size bytes from a pipe.
+bool receive(int Pipe, void *Into, size_t Size);
+
 struct Symbol {
   uint64_t Address = 0;
   bool IsResolver = false; ///< It returns the address of the real function.
 };
 
-/// A file descriptor of the process.
-struct OpenFile {
-  enum Kind {
-    Other,    ///< Its behavior cannot be predicted.
-    Regular,  ///< Copy is open on the same file.
-    Null,     ///< /dev/null, or an empty pipe without writers.
-    Terminal, ///< Or any other device.
-    Pipe,     ///< The blocking write end of a pipe.
-  } K = Other;
-  int Copy = -1;
-  unsigned Index = 0; ///< Counts the descriptors in the order of first use.
-  uint64_t Position = 0, Size = 0, Inode = 0;
-  bool IsReadable = false, IsWritable = false;
-};
-
 class Process {
 public:
-  /// \p Memory is a descriptor of /proc/PID/mem. \p Request must outlive this.
-  Process(const HangRequest &Request, int Memory);
+  /// \p Input answers each HangQuery. \p Request must outlive this.
+  Process(const HangRequest &Request, int Input);
 
   const HangRequest &Request;
 
@@ -87,17 +79,19 @@ public:
   bool hasTimer(int Signal) const;
   bool hasArgument(llvm::StringRef Argument) const;
 
-  const OpenFile &file(int Descriptor);
+  /// Returns the process ID.
+  int id() const { return Id; }
+  /// Returns the program's child processes, and for each whether it has ended.
+  std::map<int, bool> children() const;
   /// Returns true if another process is likely to write one of the files \p
   /// Inodes: it has it open for writing, or it is a child.
   bool hasWriter(const llvm::DenseSet<uint64_t> &Inodes) const;
 
 private:
-  int Memory;
+  int Input, Id;
   std::string Owner; ///< The program's own directory in /proc.
   std::vector<Mapping> Mappings;
   llvm::StringMap<Module> Modules;
-  std::map<int, OpenFile> Files;
 };
 
 } // namespace transver::hangs

@@ -61,8 +61,9 @@ enum : uint16_t {
   /// The values are the results of SETO and LAHF. The first label is that of
   /// the carry flag, and the second that of the others.
   Flags = 128,
-  HeldMutex = 136, ///< The mutex that the emulation has acquired, or 0.
-  Positions = 144, ///< For each file, the distance from its first position.
+  HeldMutex = 136,  ///< The mutex that the emulation has acquired, or 0.
+  OpenedFile = 144, ///< The OpenFile that the emulation has opened, or 0.
+  Positions = 152,  ///< For each file, the distance from its first position.
   Masks = 256,
   X87 = 320, ///< As FXSAVE writes it.
   Vectors = X87 + 512,
@@ -72,6 +73,14 @@ enum : uint16_t {
 };
 constexpr unsigned MaxFiles = (Masks - Positions) / 8;
 } // namespace reg
+
+constexpr Slice FlagsRegister = {reg::Flags, 2};
+
+/// A write of 32 bits clears the rest of a general-purpose register.
+inline Slice clearedBy(Slice Written) {
+  return {uint16_t(Written.Offset + 4),
+          uint16_t(Written.Size == 4 && Written.Offset < reg::Flags ? 4 : 0)};
+}
 
 /// Like memcpy(), but faster for the sizes of integers.
 inline void copyBytes(void *To, const void *From, size_t Size) {

@@ -32,6 +32,7 @@
 #include "llvm/Support/DJB.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
+#include "llvm/Support/Regex.h"
 #include "llvm/Transforms/Utils/PromoteMemToReg.h"
 #include <dlfcn.h>
 #if __has_include("llvm/Plugins/PassPlugin.h")
@@ -151,11 +152,38 @@ bool updatesItself(LoadInst &Load) {
   return Reached.count(Load.getPointerOperand());
 }
 
+/// Returns true if \p Block calls one of \p Sleepers.
+bool maySleep(const BasicBlock &Block,
+              const DenseSet<const Function *> &Sleepers) {
+  return any_of(Block, [&](const Instruction &I) {
+    const auto *Call = dyn_cast<CallBase>(&I);
+    return Call && Sleepers.count(Call->getCalledFunction());
+  });
+}
+
+/// Returns the functions that probably sleep, by their names, and their callers
+/// up to two levels. The guess only decides how soon a loop is examined.
+DenseSet<const Function *> findSleepers(const Module &M) {
+  const Regex Names("sleep|delay|^p?(poll|select)$|^epoll_p?wait$",
+                    Regex::IgnoreCase);
+  DenseSet<const Function *> Sleepers;
+  for (const Function &F : M)
+    if (F.isDeclaration() && Names.match(F.getName()))
+      Sleepers.insert(&F);
+  for (unsigned Level = 0; Level < 2; ++Level)
+    for (const Function *Callee : DenseSet<const Function *>(Sleepers))
+      for (const User *U : Callee->users())
+        if (const auto *Call = dyn_cast<CallBase>(U))
+          Sleepers.insert(Call->getFunction());
+  return Sleepers;
+}
+
 /// What the instrumentation of a module's functions has in common.
 struct ModuleFacts {
   SourceLoops Source;
   SetVector<LoadInst *> Polls; ///< These are marked last.
   DenseSet<Function *> Instrumented;
+  DenseSet<const Function *> Sleepers;
 };
 
 class FunctionInstrumenter {
@@ -191,7 +219,7 @@ private:
     const Cycle *C;
     LoopOrigin Origin;
     uint32_t First, Last;
-    bool IsBounded, IsLeaf, HasExit = false;
+    bool IsBounded, IsLeaf, MaySleep = false;
   };
 
   bool contains(const Cycle &C, const BasicBlock *Block) const {
@@ -219,7 +247,10 @@ private:
     if (IsBounded && IsLeaf)
       return;
     Loops.push_back(
-        {&C, Facts.Source.originOf(C, Cycles), First, Last, IsBounded, IsLeaf});
+        {&C, Facts.Source.originOf(C, Cycles), First, Last, IsBounded, IsLeaf,
+         !IsBounded && any_of(C.blocks(), [&](const BasicBlock *Block) {
+           return maySleep(*Block, Facts.Sleepers);
+         })});
     for (BasicBlock *Block : C.blocks())
       for (BasicBlock *Next : successors(Block)) {
         if (contains(C, Next))
@@ -227,8 +258,7 @@ private:
         if (!succ_empty(Next) ||
             (isa<ReturnInst>(Next->getTerminator()) && hasCall(Next)))
           Exits.insert(Next);
-        Loops.back().HasExit |=
-            !isa<UnreachableInst>(Next->getTerminator()) && !Next->isEHPad();
+        Loops.back().Origin.HasExit |= isOrdinaryExit(*Next);
         if (!IsBounded && isa<BranchInst, SwitchInst>(Block->getTerminator()))
           findPolls(Block->getTerminator()->getOperand(0), C);
       }
@@ -304,7 +334,9 @@ private:
     for (BasicBlock *Entry : L.C->entries())
       for (BasicBlock *Before : predecessors(Entry))
         if (IRBuilder<> B(Before->getTerminator()); !contains(*L.C, Before))
-          B.CreateStore(B.getInt32((L.IsLeaf ? FirstLeafTick : FirstTick) *
+          B.CreateStore(B.getInt32((L.IsLeaf     ? FirstLeafTick
+                                    : L.MaySleep ? 1
+                                                 : FirstTick) *
                                    HangCounterStep),
                         Counter, /*isVolatile=*/!L.IsLeaf);
     insertTick(&*countingBlock(*L.C)->getFirstInsertionPt(), Counter, L);
@@ -336,8 +368,9 @@ private:
         << Stack << "; push " << Word << "; call __transver_tick; .byte 0xeb, "
         << sizeof(HangLoop) << "; .long .Lhead${:uid} - ., .Lwhere${:uid} - ., "
         << L.First << ", " << L.Last << "; .byte " << unsigned(L.IsBounded)
-        << ", " << unsigned(L.HasExit) << "; pop " << Word << "; lea 128"
-        << Stack << (L.IsLeaf ? "" : "; movl $0, $1")
+        << ", " << unsigned(L.Origin.HasExit) << ", " << unsigned(L.MaySleep)
+        << ", " << unsigned(L.Origin.IsRecursion) << "; pop " << Word
+        << "; lea 128" << Stack << (L.IsLeaf ? "" : "; movl $0, $1")
         << "; jmp .Lhead${:uid}; .previous\n"
         << ".pushsection .rodata.str1.1, \"aMS\", @progbits, 1\n"
         << ".Lwhere${:uid}: .asciz " << quoteForAssembly(Location)
@@ -384,7 +417,12 @@ private:
       Counter->setComdat(F.getParent()->getOrInsertComdat(Name));
     }
     insertTick(&Call, Counter,
-               {nullptr, {Call.getDebugLoc()}, 0, 0, false, false});
+               {nullptr,
+                {Call.getDebugLoc(), "", false, /*IsRecursion=*/true},
+                0,
+                0,
+                false,
+                false});
     insertAssembly(B,
                    ".byte 15, 31, " + Twine(unsigned(marker::Entry)) + ", 0");
   }
@@ -511,9 +549,7 @@ __transver_analyzer: .asciz )" +
 struct RecordLoops : PassInfoMixin<RecordLoops> {
   std::shared_ptr<ModuleFacts> Facts;
   PreservedAnalyses run(Module &M, ModuleAnalysisManager &) {
-    for (Function &F : M)
-      if (!F.isDeclaration() && !F.hasOptNone())
-        Facts->Source.record(F);
+    Facts->Source.record(M);
     return PreservedAnalyses::all();
   }
 };
@@ -527,6 +563,7 @@ struct CountLoops : PassInfoMixin<CountLoops> {
         Analyses.getResult<FunctionAnalysisManagerModuleProxy>(M).getManager();
     // Not every sanitizer invalidates what it has changed.
     Inner.clear();
+    Facts->Sleepers = findSleepers(M);
     for (Function &F : M)
       if (!F.isDeclaration() && !F.hasFnAttribute(Attribute::Naked) &&
           !F.hasFnAttribute(Attribute::DisableSanitizerInstrumentation)) {

@@ -3,7 +3,10 @@
 
 #include "hangs/pass/SourceLoops.h"
 #include "llvm/ADT/DepthFirstIterator.h"
+#include "llvm/ADT/SCCIterator.h"
+#include "llvm/Analysis/CallGraph.h"
 #include "llvm/IR/CFG.h"
+#include "llvm/IR/InstIterator.h"
 #include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
@@ -71,44 +74,95 @@ void SourceLoops::record(Function &F) {
         for (const Instruction &I : *Block)
           if (I.getDebugLoc())
             Loop.LastLine = std::max(Loop.LastLine, I.getDebugLoc().getLine());
+      for (const BasicBlock *Block : C->blocks())
+        for (const BasicBlock *Next : successors(Block))
+          Loop.HasExit |=
+              !C->contains(Cycles.getCycle(Next)) && isOrdinaryExit(*Next);
       if (Loop.Start)
         Loops[F.getSubprogram()].push_back(Loop);
     }
 }
 
+void SourceLoops::record(Module &M) {
+  CallGraph Graph(M);
+  for (auto Group = scc_begin(&Graph); !Group.isAtEnd(); ++Group) {
+    const SmallPtrSet<CallGraphNode *, 4> Members(Group->begin(), Group->end());
+    for (const CallGraphNode *Node : *Group) {
+      Function *F = Node->getFunction();
+      if (!F || F->isDeclaration() || F->hasOptNone())
+        continue;
+      record(*F);
+      for (const auto &[Call, Callee] : *Node)
+        if (Members.count(Callee) && Call)
+          if (const DILocation *At = cast<Instruction>(**Call).getDebugLoc())
+            RecursiveCalls[F->getSubprogram()].push_back(At);
+    }
+  }
+}
+
+/// Returns a recursive call of the function of \p Start that may have become the
+/// back edge of \p C, or null.
+const DILocation *SourceLoops::eliminatedCall(const Cycle &C,
+                                              const DILocation &Start) const {
+  const auto Calls = RecursiveCalls.find(Start.getScope()->getSubprogram());
+  if (Calls == RecursiveCalls.end())
+    return nullptr;
+  for (const DILocation *Call : reverse(Calls->second))
+    if (none_of(instructions(*C.getHeader()->getParent()),
+                [&](const Instruction &I) {
+                  const DILocation *At = I.getDebugLoc();
+                  return isa<CallBase>(I) && At &&
+                         At->getLine() == Call->getLine() &&
+                         At->getColumn() == Call->getColumn();
+                }))
+      return Call;
+  return nullptr;
+}
+
 LoopOrigin SourceLoops::originOf(const Cycle &C,
                                  const CycleInfo &Cycles) const {
   const DILocation *Start = startOf(C, Cycles);
-  const auto Recorded =
-      Start ? Loops.find(Start->getScope()->getSubprogram()) : Loops.end();
-  if (Recorded == Loops.end())
-    return {Start};
+  if (!Start)
+    return {};
+  const auto Found = Loops.find(Start->getScope()->getSubprogram());
+  const ArrayRef<Extent> Recorded = Found == Loops.end()
+                                        ? ArrayRef<Extent>()
+                                        : ArrayRef<Extent>(Found->second);
   SmallVector<unsigned, 8> Separate; // The lines of the remaining inner loops.
   for (const Cycle *Inner : drop_begin(depth_first(&C)))
     if (const DILocation *Its = startByMetadata(*Inner, Cycles))
       Separate.push_back(Its->getLine());
   const bool IsExact = startByMetadata(C, Cycles);
   const Extent *Own = nullptr;
-  for (const Extent &Loop : Recorded->second)
+  for (const Extent &Loop : Recorded)
     if (IsExact ? Loop.Start->getLine() == Start->getLine() &&
                       Loop.Start->getColumn() == Start->getColumn()
                 : Loop.contains(Start->getLine()) &&
                       !is_contained(Separate, Loop.Start->getLine()))
       Own = &Loop;
-  if (!Own)
-    return {Start};
   // Of two merged loops, only the inner one may have kept its metadata.
-  for (const unsigned Line : linesWithEffects(C, *Start))
-    for (const Extent &Outer : reverse(Recorded->second))
-      if (!Own->contains(Line) && Outer.contains(Line) &&
+  bool Exceeds = !Own;
+  for (const unsigned Line : linesWithEffects(C, *Start)) {
+    for (const Extent &Outer : reverse(Recorded))
+      if (Own && !Own->contains(Line) && Outer.contains(Line) &&
           Outer.contains(Own->LastLine))
         Own = &Outer;
-  LoopOrigin Origin = {DILocation::get(
-      Start->getContext(), Own->Start->getLine(), Own->Start->getColumn(),
-      Start->getScope(), Start->getInlinedAt())};
-  for (const Extent &Loop : Recorded->second)
+    Exceeds |= Line && Own && !Own->contains(Line);
+  }
+  const DILocation *Call =
+      Exceeds || !IsExact ? eliminatedCall(C, *Start) : nullptr;
+  if (Call && Own && Own->contains(Call->getLine()) && !Exceeds)
+    Call = nullptr;
+  if (!Own && !Call)
+    return {Start};
+  const DILocation *At = Call ? Call : Own->Start;
+  LoopOrigin Origin = {DILocation::get(Start->getContext(), At->getLine(),
+                                       At->getColumn(), Start->getScope(),
+                                       Start->getInlinedAt()),
+                       "", Call || Own->HasExit, Call != nullptr};
+  for (const Extent &Loop : Recorded)
     if (const unsigned Line = Loop.Start->getLine();
-        Own->contains(Line - 1) && Own->contains(Loop.LastLine) &&
+        (Call || (Own->contains(Line - 1) && Own->contains(Loop.LastLine))) &&
         !is_contained(Separate, Line))
       Origin.Merged += formatv("\n{0}:{1}-{2}", Line, Loop.Start->getColumn(),
                                Loop.LastLine);

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The optimizer drops the metadata of some loops, and merges others that are
-// nested. So the loops are recorded before it runs.
+// nested. It removes an exit that is never taken, and makes loops of tail calls.
+// So the loops and the recursive calls are recorded before it runs.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,6 +12,7 @@
 
 #include "llvm/Analysis/CycleAnalysis.h"
 #include "llvm/IR/DebugInfoMetadata.h"
+#include "llvm/IR/Instructions.h"
 
 namespace transver::hangs {
 
@@ -18,12 +20,20 @@ struct LoopOrigin {
   const llvm::DILocation *Location = nullptr; ///< Null without line tables.
   /// The inner loops that may have been merged into it, as in HangLoop.
   std::string Merged = {};
+  bool HasExit = false;     ///< See HangLoop.
+  bool IsRecursion = false; ///< Location is that of a call.
 };
+
+/// Returns true if the edge to \p Next leaves a loop in an ordinary way.
+inline bool isOrdinaryExit(const llvm::BasicBlock &Next) {
+  return !llvm::isa<llvm::UnreachableInst>(Next.getTerminator()) &&
+         !Next.isEHPad();
+}
 
 class SourceLoops {
 public:
-  /// Records the loops of \p F, which is not optimized yet.
-  void record(llvm::Function &F);
+  /// Records the loops of \p M, which is not optimized yet.
+  void record(llvm::Module &M);
   LoopOrigin originOf(const llvm::Cycle &C,
                       const llvm::CycleInfo &Cycles) const;
 
@@ -31,10 +41,19 @@ private:
   struct Extent {
     const llvm::DILocation *Start;
     unsigned LastLine;
+    bool HasExit = false;
     bool contains(unsigned Line) const {
       return Start->getLine() <= Line && Line <= LastLine;
     }
   };
+  void record(llvm::Function &F);
+  const llvm::DILocation *eliminatedCall(const llvm::Cycle &C,
+                                         const llvm::DILocation &Start) const;
+
+  /// The calls that can lead back to their function.
+  llvm::DenseMap<const llvm::DISubprogram *,
+                 std::vector<const llvm::DILocation *>>
+      RecursiveCalls;
   /// A loop precedes those within it.
   llvm::DenseMap<const llvm::DISubprogram *, std::vector<Extent>> Loops;
 };

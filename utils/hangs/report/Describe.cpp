@@ -3,7 +3,8 @@
 
 #include "hangs/report/Describe.h"
 #include "hangs/machine/CallModels.h"
-#include "hangs/report/DebugInfo.h"
+#include "hangs/machine/Kernel.h"
+#include "hangs/report/IdleCalls.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Path.h"
@@ -99,7 +100,7 @@ public:
   }
 
   std::string branches() {
-    constexpr size_t MaxLines = 20;
+    constexpr size_t MaxLines = 40, MaxOwnLines = 150;
     size_t MaxDepth = 8;
     const auto IsShown = [&](const TakenBranch &B) {
       return B.Depth <= MaxDepth;
@@ -107,19 +108,34 @@ public:
     while (MaxDepth && size_t(count_if(Branches, IsShown)) > MaxLines)
       --MaxDepth;
     std::string Text;
+    const size_t Shown = count_if(Branches, IsShown);
     size_t Count = 0;
     for (const TakenBranch &B : make_filter_range(Branches, IsShown)) {
-      if (++Count > 2 * MaxLines)
-        break;
+      // What fails to advance is usually near the start or the end.
+      if (++Count > MaxOwnLines / 2 && Shown - Count >= MaxOwnLines / 2) {
+        if (Count == MaxOwnLines / 2 + 1)
+          Text += "    (" + utostr(Shown - MaxOwnLines) + " more)\n";
+        continue;
+      }
       std::string Line =
           std::string(4 + 2 * B.Depth, ' ') +
           sys::path::filename(B.From->str()).str() + " -> " +
           (B.To->Function == B.From->Function ? utostr(B.To->Line)
                                               : B.To->Function + "()");
       Line.resize(std::max<size_t>(Line.size() + 2, 32), ' ');
-      Text += StringRef(Line + B.From->text()).rtrim().str() + "\n";
+      Text +=
+          StringRef(Line + B.From->text()).take_front(140).rtrim().str() + "\n";
     }
-    return Text.empty() ? "" : "  the branches of one cycle:\n" + Text;
+    if (Shown < Branches.size())
+      Text +=
+          "    (and " + utostr(Branches.size() - Shown) + " in deeper calls)\n";
+    if (Text.empty())
+      return "";
+    return "  the branches of " +
+           (Period > Iteration
+                ? "the first " + countOf(Iteration + !Iteration, "iteration")
+                : "one cycle") +
+           ":\n" + Text;
   }
 
 private:
@@ -222,7 +238,7 @@ private:
     };
     M.restore(Start);
     M.library().discardOutput();
-    M.library().Seen = {};
+    M.kernel().Seen = {};
     const SourceLine *Pending = nullptr;
     size_t Depth = 0;
     DenseSet<std::pair<uint64_t, int>> Seen;
@@ -263,7 +279,7 @@ private:
     std::vector<size_t> LiveBlocks;
     replay(Visit, [&] { LiveBlocks.push_back(M.state().countAllocated()); });
     M.OnAccess = nullptr;
-    Prints = M.library().Seen.Outputs;
+    Prints = M.kernel().Seen.Outputs;
     Allocates = LiveBlocks.size() > 2 && Period &&
                 LiveBlocks.back() > LiveBlocks[(LiveBlocks.size() - 1) / 3];
   }
@@ -423,26 +439,42 @@ Description describeLoop(Machine &M, const LoopResult &Result,
   Description D;
   D.Location = Result.KeepsPath ? Describer.innermostLoop(Location)
                                 : Location.split('\n').first.str();
-  D.Details = Describer.values() + Describer.branches();
+  D.Details =
+      listIdleCalls(M, Info) + Describer.values() + Describer.branches();
   for (const StringRef Assumption : Result.Assumptions)
     D.Details += "  assuming that " + Assumption.str() + "\n";
   const std::string Each = Result.Period == 1
                                ? "in each iteration"
-                               : "every " + countOf(Result.Period, "iteration");
-  if (Result.Verdict == HangInfinite)
+                               : "every " + countOf(Result.Period, "iteration"),
+                    Cause = describeCause(M);
+  const bool IsRecursion =
+      M.Target.IsRecursion && D.Location == Location.split('\n').first;
+  if (Result.Verdict == HangInfinite) {
     D.Message =
-        std::string(M.Target.LastLoop ? "infinite loop: "
-                                      : "infinite recursion of tail calls: ") +
-        (Result.IsExact ? "the state" : "all that decides its exit") +
-        " repeats " + Each;
-  else if (!Result.Unless.empty())
+        IsRecursion ? "infinite recursion of tail calls: " : "infinite loop: ";
+    if (!Cause.empty())
+      D.Message += Cause;
+    else if (Result.CounterBits)
+      D.Message += "a counter of " + countOf(Result.CounterBits, "bit") +
+                   " cannot reach " + utostr(Result.Bound);
+    else
+      D.Message +=
+          (Result.IsExact ? "the state" : "all that decides its exit") +
+          (" repeats " + Each) +
+          (M.kernel().Seen.Sleeps ? ", and its sleep changes nothing" : "");
+  } else if (!Result.Unless.empty()) {
     D.Message =
-        "no progress: the loop is infinite unless " + Result.Unless.str();
-  else if (Result.Verdict == HangNoProgress)
+        "no progress: " + (Cause.empty() ? "the loop" : Cause + "; it") +
+        " is infinite unless " + Result.Unless.str();
+  } else if (Result.Verdict != HangNoProgress) {
+    D.Message = "the time is spent in this loop";
+  } else if (!Cause.empty()) {
+    D.Message =
+        (M.kernel().Seen.Sleeps ? "no progress: " : "busy loop: ") + Cause;
+  } else {
     D.Message = "no progress: the same branches repeat " + Each +
                 ", and no exit comes closer";
-  else
-    D.Message = "the time is spent in this loop";
+  }
   return D;
 }
 

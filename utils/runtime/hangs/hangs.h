@@ -20,7 +20,9 @@ struct __attribute__((packed)) HangLoop {
   uint32_t First,
       Last; /* the numbers of this loop and of the last one within it; 0 for a tail call */
   uint8_t IsBounded; /* the compiler has computed a bound on its iterations */
-  uint8_t HasExit; /* other than by a failed check, an exception or exit() */
+  uint8_t HasExit; /* in the source, other than by a failed check, an exception or exit() */
+  uint8_t MaySleep; /* an iteration may take long without using the processor */
+  uint8_t IsRecursion; /* it is made of tail calls, unless it stays in one of the inner loops */
 };
 
 /*--- The analyzer. The layouts are the same for 32 and 64 bits. ---*/
@@ -47,6 +49,18 @@ struct HangRequest {
   uint64_t IsTest; /* see HangSettings */
   uint32_t MayWarn; /* describe a loop in which no progress is seen */
   uint32_t DescribesProgress; /* describe any loop */
+  /* The analyzer inherits the program's descriptors below FirstLost, and these of its own. Memory
+   * is /proc/PID/mem, or negative if the program may not open that. Maps is /proc/PID/maps. */
+  int32_t Memory, Maps, Output, FirstLost;
+  int64_t LowestFree; /* the descriptor that the program would get next, or -EMFILE */
+  char Executable[4096];
+};
+
+/* The analyzer reads the request from its input. It may then write queries for memory, each of
+ * which is answered with an int32_t, the number of readable bytes, and Size bytes. A query of no
+ * bytes precedes the reply. */
+struct HangQuery {
+  uint64_t Address, Size;
 };
 
 enum HangVerdict {
@@ -66,9 +80,8 @@ struct HangReply {
     uint64_t Address, Size;
   } Watched[HangMaxWatched];
   uint64_t PC; /* the loop's head, or the return address of the recursive call */
-  uint64_t SP,
-      Age; /* of a loop: its stack pointer, and its CPU time in microseconds; otherwise 0 */
-  char Location[512], Message[512], Details[8192];
+  uint64_t SP, Age; /* of a loop: its stack pointer, and its age in microseconds; otherwise 0 */
+  char Location[512], Message[512], Details[24576];
 };
 
 /*--- The client ---*/

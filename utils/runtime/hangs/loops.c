@@ -4,7 +4,11 @@
  * A young activation keeps its start time in its counter. After some milliseconds it gets an entry
  * in a table, and is examined whenever its CPU time has doubled, with a budget of a few percent of
  * that time. A long cycle needs more. So the analyzer names the memory that decides the branches,
- * and gets a large budget if that memory returns to earlier contents. */
+ * and gets a large budget if that memory returns to earlier contents.
+ *
+ * A loop that mostly sleeps is examined whenever its elapsed time has doubled instead. An event
+ * loop may start to spin at any age, so one that has waited is examined again after a fixed CPU
+ * time. */
 #include "probe.h"
 #include <sys/uio.h>
 #include <time.h>
@@ -52,6 +56,8 @@ enum { FIRST_LEVEL = 5, LAST_LEVEL = 13, OLD = 14, IGNORED = 15 };
 
 /* Times are in microseconds of the thread's CPU time. */
 enum { FIRST_PROBE = 200000, FIRST_TEST_PROBE = 1000, FIRST_WARNING = 700000 };
+/* The time until an event loop is examined again, and until a first finding is confirmed. */
+enum { WAITING_INTERVAL = 1000000, CONFIRMATION = 300000 };
 /* The analyzer emulates about 25 instructions per microsecond. */
 enum { MIN_BUDGET = 100000, LARGE_BUDGET = 30000000 };
 
@@ -59,6 +65,7 @@ enum { MAX_ACTIVATIONS = 256 };
 static struct activation {
   const struct tick_frame *frame;
   int64_t start, next_age;
+  int64_t birth, next_elapsed; /* by the monotonic clock */
   unsigned stamp, interval;
   enum HangVerdict verdict;
   int has_warned;
@@ -77,7 +84,7 @@ static struct {
 /* Returns the time in units of 1 to 2 ms. A system call would be too slow. */
 static unsigned time_stamp(void) { return __builtin_ia32_rdtsc() >> 22; }
 
-static int64_t cpu_time(clockid_t clock) {
+static int64_t time_of(clockid_t clock) {
   long time[2] = {0, 0};
   SYSCALL(clock_gettime, clock, time);
   return time[0] * 1000000ll + time[1] / 1000;
@@ -141,7 +148,8 @@ static void examine(struct tick_frame *frame, struct activation *loop, int64_t a
   request->SavedRegisters = (uintptr_t)frame;
   request->Budget = budget;
   request->MaxPeriod = period;
-  request->MayWarn = age >= FIRST_WARNING && loop->verdict != HangProgress && !loop->has_warned;
+  request->MayWarn = age >= FIRST_WARNING && loop->verdict != HangProgress &&
+                     loop->verdict != HangWaiting && !loop->has_warned;
   __transver_run_probe(probe);
 
   struct HangReply *reply = &probe->reply;
@@ -166,8 +174,8 @@ static void examine(struct tick_frame *frame, struct activation *loop, int64_t a
 static void examine_recurrence(struct tick_frame *frame, struct activation *loop) {
   /* The attempt may take a second, so one that fails is not repeated soon. */
   static int64_t not_before;
-  const int64_t now = cpu_time(CLOCK_PROCESS_CPUTIME_ID),
-                age = cpu_time(CLOCK_THREAD_CPUTIME_ID) - loop->start;
+  const int64_t now = time_of(CLOCK_PROCESS_CPUTIME_ID),
+                age = time_of(CLOCK_THREAD_CPUTIME_ID) - loop->start;
   watch.owner = 0;
   if (now < not_before)
     return;
@@ -177,31 +185,44 @@ static void examine_recurrence(struct tick_frame *frame, struct activation *loop
 
 static void examine_if_due(struct tick_frame *frame, struct activation *loop) {
   const struct HangSettings *settings = &__transver_hang_settings;
-  const int64_t age = cpu_time(CLOCK_THREAD_CPUTIME_ID) - loop->start;
+  const int64_t age = time_of(CLOCK_THREAD_CPUTIME_ID) - loop->start;
   if (age < 0) /* fork() has reset the clock */
     loop->start += age;
-  if (age < loop->next_age)
+  const int64_t now = time_of(CLOCK_MONOTONIC), elapsed = now - loop->birth;
+  const int is_asleep = elapsed >= loop->next_elapsed && age < elapsed / 8;
+  if (age < loop->next_age && !is_asleep)
     return;
-  loop->next_age = age < FIRST_PROBE / 2 ? FIRST_PROBE / 2
-                   : age < FIRST_WARNING ? FIRST_WARNING
-                                         : 2 * age;
-  examine(frame, loop, age,
+  const enum HangVerdict before = loop->verdict;
+  examine(frame, loop, is_asleep ? elapsed : age,
           settings->is_test || settings->describes_progress ? 5 * MIN_BUDGET + 4 * age
                                                             : MIN_BUDGET + age / 2,
           0);
+  if (is_asleep) {
+    loop->next_elapsed = 2 * elapsed;
+    return;
+  }
+  /* Examinations may take one percent of the time. */
+  const int64_t affordable = 100 * (time_of(CLOCK_MONOTONIC) - now),
+                interval = affordable > WAITING_INTERVAL ? affordable : WAITING_INTERVAL;
+  loop->next_age = age < FIRST_PROBE / 2 ? FIRST_PROBE / 2
+                   : age < FIRST_WARNING ? FIRST_WARNING
+                   : before == HangWaiting && loop->verdict == HangNoProgress && !loop->has_warned
+                       ? age + CONFIRMATION
+                   : loop->verdict == HangWaiting && interval < age ? age + interval
+                                                                    : 2 * age;
 }
 
 static uint32_t make_counter(unsigned iterations, unsigned level, unsigned stamp) {
   return (iterations - 1) * HangCounterStep | level << STAMP_BITS | (stamp & STAMP_MASK);
 }
 
-static uint32_t count_old(struct tick_frame *frame, unsigned index, int is_tail_call) {
+static uint32_t count_old(struct tick_frame *frame, unsigned index, const struct HangLoop *source) {
   struct activation *loop = &activations[index % MAX_ACTIVATIONS];
   /* The entry may have been reused. All tail calls of a thread share a counter, which never starts
    * anew by itself, and the functions of a cycle have frames of different sizes. */
-  if (is_tail_call ? (uintptr_t)frame - (uintptr_t)loop->frame + 512 > 1024 ||
-                         loop->next_age > 3 * FIRST_WARNING
-                   : loop->frame != frame)
+  if (!source->Last ? (uintptr_t)frame - (uintptr_t)loop->frame + 512 > 1024 ||
+                          loop->next_age > 3 * FIRST_WARNING
+                    : loop->frame != frame)
     return 0;
   if (watch.owner == frame && has_returned(frame))
     examine_recurrence(frame, loop);
@@ -214,7 +235,7 @@ static uint32_t count_old(struct tick_frame *frame, unsigned index, int is_tail_
     const unsigned elapsed = time_stamp() - loop->stamp;
     if (elapsed > 16)
       loop->interval = loop->interval > 16 ? loop->interval / 16 : 1;
-    else if (elapsed < 2 && !is_watching && loop->interval < 1 << 16)
+    else if (elapsed < 2 && !is_watching && loop->interval < (source->MaySleep ? 64 : 1 << 16))
       loop->interval *= 2;
     if (elapsed >= 2) {
       examine_if_due(frame, loop);
@@ -236,19 +257,24 @@ static uint32_t next_counter(struct tick_frame *frame) {
   if (level == IGNORED || (loop->IsBounded && !settings->describes_progress))
     return make_counter(1 << 18, IGNORED, 0);
   if (level == 0 || settings->is_paused)
-    return make_counter(settings->is_paused ? 256 : 1 << FIRST_LEVEL, FIRST_LEVEL, time_stamp());
+    return make_counter(settings->is_paused ? 256
+                        : loop->MaySleep    ? 1
+                                            : 1 << FIRST_LEVEL,
+                        FIRST_LEVEL, time_stamp());
   if (level == OLD)
-    return count_old(frame, stamp, !loop->Last);
+    return count_old(frame, stamp, loop);
   if (((time_stamp() - stamp) & STAMP_MASK) < (settings->is_test ? 2 : 8)) {
     const unsigned next = level < LAST_LEVEL ? level + 2 : level;
-    return make_counter(1 << next, next, stamp);
+    return make_counter(1 << (loop->MaySleep ? next - FIRST_LEVEL : next), next, stamp);
   }
   static unsigned used;
   const unsigned index = __atomic_fetch_add(&used, 1, __ATOMIC_RELAXED) % MAX_ACTIVATIONS;
   struct activation *entry = &activations[index];
   entry->frame = frame;
-  entry->start = cpu_time(CLOCK_THREAD_CPUTIME_ID);
+  entry->start = time_of(CLOCK_THREAD_CPUTIME_ID);
   entry->next_age = settings->is_test ? FIRST_TEST_PROBE : FIRST_PROBE;
+  entry->birth = time_of(CLOCK_MONOTONIC);
+  entry->next_elapsed = FIRST_WARNING;
   entry->stamp = time_stamp();
   entry->interval = 1;
   entry->verdict = HangUndecided;

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* See probe.h. A helper process shares the program's memory while the thread is suspended. It has
- * its own descriptors, and ends without a signal. It starts the analyzer in its directory of /proc,
- * with the memory as standard input. */
+ * a copy of the descriptors, and ends without a signal. It starts the analyzer in its directory of
+ * /proc. */
 #include "probe.h"
 #include <cpuid.h>
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <sched.h>
@@ -11,6 +12,7 @@
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/time.h>
+#include <sys/uio.h>
 #include <sys/wait.h>
 
 struct HangSettings __transver_hang_settings;
@@ -106,35 +108,84 @@ struct probe *__transver_new_probe(void) {
   return 0;
 }
 
+/* The analyzer must see the open files themselves. A socket cannot be opened through /proc. */
+static void keep_descriptors(struct probe *probe) {
+  const long directory = SYSCALL(open, "fd", O_RDONLY);
+  char *entries = probe->reply.Details;
+  for (long size; (size = SYSCALL(getdents64, directory, entries, 8192)) > 0;)
+    for (long at = 0; at < size; at += ((struct dirent64 *)(entries + at))->d_reclen) {
+      long descriptor = 0;
+      for (const char *digit = ((struct dirent64 *)(entries + at))->d_name; *digit >= '0'; digit++)
+        descriptor = 10 * descriptor + *digit - '0';
+      SYSCALL(fcntl, descriptor, F_SETFD, 0);
+    }
+  SYSCALL(close, directory);
+}
+
 static void execute_analyzer(struct probe *probe) {
   const char *path = __transver_hang_settings.analyzer ?: __transver_analyzer;
-  char address[17];
-  for (unsigned i = 0; i < 16; i++)
-    address[i] = "0123456789abcdef"[(uint64_t)(uintptr_t)&probe->request >> (60 - 4 * i) & 15];
-  address[16] = 0;
-  const char *arguments[] = {path, address, 0};
-  /* The helper has left its descriptors in the reply. */
-  const long memory = SYSCALL(fcntl, probe->reply.Watched[0].Address, F_DUPFD, 3),
-             output = SYSCALL(fcntl, probe->reply.Watched[0].Size, F_DUPFD, 3);
-  SYSCALL(dup2, memory, 0);
-  SYSCALL(dup2, output, 1);
+  char input[9];
+  for (unsigned i = 0; i < 8; i++)
+    input[i] = "0123456789abcdef"[probe->to_analyzer[0] >> (28 - 4 * i) & 15];
+  input[8] = 0;
+  const char *arguments[] = {path, input, 0};
+  SYSCALL(close, probe->to_analyzer[1]);
+  SYSCALL(close, probe->from_analyzer[0]);
+  keep_descriptors(probe);
   SYSCALL(execve, path, arguments, arguments + 2);
 }
 
-static void run_helper(struct probe *probe) {
-  int ends[2];
-  const long memory = SYSCALL(open, "/proc/self/mem", O_RDONLY | O_LARGEFILE);
-  if (memory < 0 || SYSCALL(chdir, "/proc/self") < 0 || SYSCALL(pipe, ends) < 0)
+/* A loop may spin because the program has used up its descriptors. Only the helper loses some. */
+static void make_room(struct HangRequest *request) {
+  enum { NEEDED = 8 };
+  request->LowestFree = SYSCALL(open, "/proc/self/maps", O_RDONLY);
+  request->FirstLost = INT32_MAX;
+  uint64_t limit[2];
+  if (SYSCALL(close, request->LowestFree), SYSCALL(prlimit64, 0, RLIMIT_NOFILE, 0, limit) < 0)
     return;
-  probe->reply.Watched[0].Address = memory;
-  probe->reply.Watched[0].Size = ends[1];
+  if (limit[1] < (request->LowestFree < 0 ? limit[0] : (uint64_t)request->LowestFree) + NEEDED)
+    for (int descriptor = request->FirstLost = limit[1] - NEEDED; descriptor < (int)limit[1];)
+      SYSCALL(close, descriptor++);
+  limit[0] = limit[1];
+  SYSCALL(prlimit64, 0, RLIMIT_NOFILE, limit, 0);
+}
+
+static int receive(const struct probe *probe, void *into, unsigned long size) {
+  for (long count; size && (count = SYSCALL(read, probe->from_analyzer[0], into, size)) > 0;)
+    into = (char *)into + count, size -= count;
+  return !size;
+}
+
+/* A program that has dropped its privileges may not open its own memory. */
+static void answer_queries(struct probe *probe) {
+  const long self = SYSCALL(getpid);
+  char *answer = probe->reply.Details;
+  for (struct HangQuery query = {0, 0}; receive(probe, &query, sizeof query) && query.Size;) {
+    const struct iovec from = {(void *)(uintptr_t)query.Address, query.Size % 16384},
+                       into = {answer + 4, from.iov_len};
+    const int32_t count = SYSCALL(process_vm_readv, self, &into, 1, &from, 1);
+    __builtin_memcpy(answer, &count, 4);
+    SYSCALL(write, probe->to_analyzer[1], answer, 4 + into.iov_len);
+  }
+}
+
+static void run_helper(struct probe *probe) {
+  struct HangRequest *request = &probe->request;
+  make_room(request);
+  if (SYSCALL(chdir, "/proc/self") < 0 || SYSCALL(pipe, probe->to_analyzer) < 0 ||
+      SYSCALL(pipe, probe->from_analyzer) < 0)
+    return;
+  request->Memory = SYSCALL(open, "mem", O_RDONLY | O_LARGEFILE);
+  request->Maps = SYSCALL(open, "maps", O_RDONLY);
+  request->Output = probe->from_analyzer[1];
+  SYSCALL(readlink, "exe", request->Executable, sizeof request->Executable - 1);
   const long analyzer =
       __transver_clone(CLONE_VM | CLONE_VFORK, probe->stacks + 2, execute_analyzer, probe);
-  SYSCALL(close, ends[1]);
-  char *next = (char *)&probe->reply, *end = next + sizeof probe->reply;
-  for (long count; (count = SYSCALL(read, ends[0], next, end - next)) > 0;)
-    next += count;
-  if (next != end)
+  SYSCALL(close, probe->to_analyzer[0]);
+  SYSCALL(close, probe->from_analyzer[1]);
+  SYSCALL(write, probe->to_analyzer[1], request, sizeof *request);
+  answer_queries(probe);
+  if (!receive(probe, &probe->reply, sizeof probe->reply))
     probe->reply.Verdict = HangUnavailable;
   if (analyzer > 0)
     SYSCALL(wait4, analyzer, 0, __WALL);

@@ -15,6 +15,7 @@
 struct probe {
   struct HangRequest request;
   struct HangReply reply;
+  int to_analyzer[2], from_analyzer[2]; /* pipes */
   char stacks[2][1 << 16];
 };
 

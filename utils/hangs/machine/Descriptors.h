@@ -1,0 +1,95 @@
+//===- Descriptors.h - The open files of the examined process ---*- C++ -*-===//
+// SPDX-License-Identifier: Apache-2.0
+//
+// The analyzer inherits the program's descriptors. It asks the kernel what they
+// are and whether they are ready, and derives what a call would return. It
+// never reads from a pipe, socket or device, and never waits on an epoll
+// instance, since that would take something away from the program.
+//
+// A result is *lasting* if nobody outside of the process can change it: a pipe
+// gets no new writer, and a socket no data after its end. A FIFO with a name, or
+// the master of a terminal, can be opened again.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_HANGS_MACHINE_DESCRIPTORS_H
+#define TRANSVER_HANGS_MACHINE_DESCRIPTORS_H
+
+#include "runtime/hangs/hangs.h"
+#include "llvm/ADT/DenseSet.h"
+#include <map>
+#include <optional>
+#include <string>
+
+namespace transver::hangs {
+
+/// The result of a call that returns at once and transfers nothing.
+struct Refusal {
+  int Result; ///< 0, or a negated error number.
+  bool IsLasting;
+};
+
+/// A descriptor on which an epoll instance waits.
+struct Interest {
+  uint32_t Events = 0;
+  uint64_t Data = 0;
+  /// Whether an edge-triggered or one-shot event may be reported.
+  bool IsArmed = false;
+};
+
+struct OpenFile {
+  enum Kind {
+    Other, ///< Its behavior cannot be predicted.
+    Closed,
+    Regular,
+    Null,   ///< /dev/null
+    Device, ///< A terminal, or any other one.
+    Pipe,
+    Socket,
+    Epoll,
+    Counter, ///< An eventfd, a timerfd, or the like.
+  } K = Other;
+  int Own = -1;       ///< The analyzer's descriptor for it.
+  unsigned Index = 0; ///< Counts the regular files in the order of first use.
+  uint64_t Position = 0, Size = 0, Inode = 0;
+  int Flags = 0; ///< As F_GETFL returns them.
+  bool IsReadable = false, IsWritable = false;
+  /// What is written goes to a file, a terminal, a pipe or a log, and does not
+  /// come back.
+  bool TakesOutput = false;
+  uint32_t Events = 0;    ///< What poll() reports.
+  bool IsSettled = false; ///< These events are lasting.
+  /// These are empty if the call would block or transfer something.
+  std::optional<Refusal> Read, Write, Accept;
+  std::map<int, Interest> Interests;
+  /// An event may be due for which Interests has no descriptor.
+  bool HasHiddenInterest = false;
+};
+
+class Descriptors {
+public:
+  /// Must precede whatever opens a file. Redirects the standard error stream.
+  Descriptors(const HangRequest &Request, int Input);
+
+  OpenFile &operator[](int Descriptor);
+  /// Opens a regular file or /dev/null for reading. Returns null for all else.
+  OpenFile *open(const std::string &Path);
+  /// Returns a noun phrase, such as "a pipe without a writer".
+  std::string describe(int Descriptor);
+
+private:
+  void examine(OpenFile &F);
+  void examineSocket(OpenFile &F);
+  void readInterests(OpenFile &F);
+
+  const HangRequest &Request;
+  llvm::DenseSet<int> Inherited;
+  int StandardError;
+  unsigned RegularFiles = 0;
+  std::map<int, OpenFile> Files;
+  std::map<std::string, OpenFile> Opened;
+};
+
+} // namespace transver::hangs
+
+#endif
