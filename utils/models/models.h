@@ -329,8 +329,8 @@ static __inline__ int __model_status(void) {
   return __VERIFIER_nondet_bool() ? (__model_fail(0), -1) : 0;
 }
 
-/* Records that the program consumed input or waited for an event. Input is finite, so a loop that
- * does this in every iteration is not an endless loop. */
+/* Records that the program consumed input. Input is finite, so a loop that does this in every
+ * iteration is not an endless loop. A call that only waits, or that fails, consumes nothing. */
 #if defined __MODEL_COUNTS_INPUT && !defined __MODEL_REPEATS_INPUT && \
     __SIZEOF_LONG__ == 8 /* for termination proofs by the shape analysis */
 void __model_count_input(void);

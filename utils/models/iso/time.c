@@ -294,7 +294,6 @@ int timespec_get(struct timespec *to, int base) {
   return (base != 1 /* TIME_UTC */ && __VERIFIER_nondet_bool()) || read_clock(to) ? 0 : base;
 }
 int nanosleep(const struct timespec *time, struct timespec *left) {
-  __model_took();
   const time_t max = time->tv_sec;
   if (!__VERIFIER_nondet_bool())
     return 0;
@@ -306,7 +305,7 @@ int nanosleep(const struct timespec *time, struct timespec *left) {
 }
 void tzset(void) { find_zone(), MAY_SET_ERRNO(); }
 int clock_nanosleep(clockid_t id, int flags, const struct timespec *time, struct timespec *left) {
-  (void)*time, __model_took();
+  (void)*time;
   if (left && __VERIFIER_nondet_bool())
     read_clock(left);
   return __model_natural();

@@ -18,7 +18,6 @@ int epoll_ctl(int set, int what, int file, struct epoll_event *event) {
   return 0;
 }
 static int events(struct epoll_event *to, int max) {
-  __model_took();
   if (max <= 0 || __VERIFIER_nondet_bool())
     return __model_fail(-1);
   const unsigned there = known_count < 64 ? known_count : 64;

@@ -5,7 +5,6 @@
 #include <signal.h>
 
 static int ready(struct pollfd *files, nfds_t size) {
-  __model_took();
   const _Bool fails = __VERIFIER_nondet_bool();
   /* An interrupted call clears the results. Other failures leave them unchanged. */
   if (fails && (__model_fail(0), errno != EINTR))

@@ -19,7 +19,6 @@ static int keep_some(fd_set *files, int limit) {
   return count;
 }
 static int ready(int limit, fd_set *reading, fd_set *writing, fd_set *others) {
-  __model_took();
   if (__VERIFIER_nondet_bool())
     return __model_fail(-1);
   const int words =

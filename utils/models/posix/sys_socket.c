@@ -26,10 +26,9 @@ static void address(struct sockaddr *to, socklen_t *size) {
   *size = length;
 }
 static int accepted(struct sockaddr *to, socklen_t *size) {
-  __model_took();
   const int result = __model_descriptor();
   if (result >= 0)
-    address(to, size);
+    __model_took(), address(to, size);
   return result;
 }
 int accept(int s, struct sockaddr *__restrict to, socklen_t *__restrict size) {

@@ -6,7 +6,6 @@
 
 /* Returns the ID of a terminated child, -1, or with WNOHANG possibly 0. */
 static pid_t ended(int *status, int options) {
-  __model_took();
   if (__VERIFIER_nondet_bool())
     return __model_fail(-1);
   if (options & WNOHANG && __VERIFIER_nondet_bool())

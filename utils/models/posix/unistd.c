@@ -101,12 +101,11 @@ ssize_t pwrite64(int file, const void *from, size_t size, __off64_t offset) {
   return __model_reads(from, size), __model_count(size);
 }
 unsigned sleep(unsigned seconds) {
-  __model_took();
   unsigned left = __VERIFIER_nondet_uint();
   MAY_SET_ERRNO();
   return left < seconds ? left : seconds;
 }
-int usleep(useconds_t time) { return __model_took(), __model_status(); }
+int usleep(useconds_t time) { return __model_status(); }
 
 static off_t seek(int file, off_t offset, int whence) {
   if (__model_is_none(file) || __VERIFIER_nondet_bool())
