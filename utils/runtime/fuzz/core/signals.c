@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "signals.h"
+#include <pthread.h>
 #include <time.h>
 
 void tv_catch_signals(const int *signals, void (*handler)(int, siginfo_t *, void *)) {
@@ -12,6 +13,13 @@ void tv_catch_signals(const int *signals, void (*handler)(int, siginfo_t *, void
   sigaltstack(&stack, NULL);
   for (; *signals; signals++)
     sigaction(*signals, &action, NULL);
+}
+
+__attribute__((weak)) void _pthread_cleanup_pop(struct _pthread_cleanup_buffer *, int);
+
+void tv_forget_cleanups(void) {
+  if (_pthread_cleanup_pop)
+    _pthread_cleanup_pop(&(struct _pthread_cleanup_buffer){0}, 0);
 }
 
 void tv_set_timer(int which, long milliseconds, int repeats) {

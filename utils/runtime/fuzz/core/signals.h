@@ -13,6 +13,10 @@
 void tv_catch_signals(const int *signals, void (*handler)(int, siginfo_t *, void *))
     RESERVED(catch_signals);
 
+/* Must precede a jump out of a handler. The jump would run the cleanups of an interrupted function
+ * of glibc, and that of sscanf() crashes, since its stream has no lock to release. */
+void tv_forget_cleanups(void) RESERVED(forget_cleanups);
+
 /* Lets the timer WHICH, such as ITIMER_PROF, expire after MILLISECONDS, once unless it REPEATS. */
 void tv_set_timer(int which, long milliseconds, int repeats) RESERVED(set_timer);
 

@@ -250,6 +250,7 @@ static void __transver_on_signal(int number, siginfo_t *info, void *context) {
       add_fault(MemoryFault,
                 is_in_library((void *)code) ? extend_site(0, code) : unwind(WITH_CALLER));
   }
+  tv_forget_cleanups();
   abandon_at(stack);
 }
 

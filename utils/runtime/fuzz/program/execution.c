@@ -110,6 +110,7 @@ static void __transver_end_by_signal(int signal, siginfo_t *info, void *context)
     tv_shared->timeouts += !tv_execution.is_overdue && (signal == SIGPROF || signal == SIGALRM);
   else if (tv_fuzzed.reads_input && !tv_fuzzed.is_task)
     tv_shared->timeouts += signal == SIGPROF;
+  tv_forget_cleanups();
   /* Ignore signals sent by kill(). */
   if ((signal == SIGSEGV || signal == SIGBUS) && info->si_code > 0)
     on_invalid_access(info->si_addr, context);
