@@ -174,7 +174,8 @@ std::optional<Counterexample::Event> BugSearch::triage(const SearchVariant &V,
     E.Automaton = V.Properties.front();
   const Claim Caveat = alarmClaim(P.Report, E.Automaton);
   if (!is_contained(V.Properties, E.Automaton) ||
-      (!V.P.Alarms.Refusal.empty() && !Caveat.Refusal.empty()) ||
+      (!V.P.Alarms.Refusal.empty() && !Caveat.Refusal.empty() &&
+       (!isObservedHang(Result) || P.T.Facts.HasThreads)) ||
       (At && (At->File != E.Where.File || At->Line != E.Where.Line)) ||
       !Seen.emplace(E.Automaton, E.Where.File, E.Where.Line).second)
     return std::nullopt;

@@ -7,6 +7,8 @@
 #include "driver/portfolio/Models.h"
 #include "driver/support/Cache.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Messages.h"
+#include "driver/support/Target.h"
 #include "shared/LibraryTable.h"
 #include "shared/Wildcards.h"
 #include "llvm/ADT/STLExtras.h"
@@ -201,13 +203,11 @@ std::string doubtAboutUnconfirmed(const InstrumentedProgram &P,
   return "";
 }
 
-} // namespace
-
-void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
-             const TemporaryDirectory &Dir, const Limits &Within,
-             EngineResult &F, Clock::time_point Last) {
-  if (!F.Reply.alarm() || !P.Alarms.Refusal.empty())
-    return;
+/// Does confirm() with the library that the engine has used.
+void confirmAsReported(const ProgramOptions &Source,
+                       const InstrumentedProgram &P,
+                       const TemporaryDirectory &Dir, const Limits &Within,
+                       EngineResult &F, Clock::time_point Last) {
   EngineAlarm &A = *F.Reply.alarm();
   Limits ReplayLimits = Within.takePrecedence();
   std::vector<std::string> PluginArgs = replayOptions(F);
@@ -251,6 +251,85 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   if (!Doubt.empty())
     F.Reply = Answer::unknown(
         "reports a violation that may be a false alarm: " + Doubt);
+}
+
+/// Returns the functions whose simulated results may be all that makes \p C
+/// endless. A model chooses each result anew, and knows nothing of pipes, children
+/// and timers. So these are the calls in the cycle, and earlier ones that concern
+/// such objects.
+std::vector<std::string> findDoubtfulCalls(const Counterexample &C) {
+  std::vector<std::string> Names;
+  bool IsInCycle = false;
+  for (const Counterexample::Event &E : C.Events) {
+    IsInCycle |= E.K == Counterexample::Event::Kind::Choice &&
+                 E.Type == "_Bool" && E.Value != "0";
+    const std::string &Name = E.Where.Within;
+    if (E.K == Counterexample::Event::Kind::Input && !Name.empty() &&
+        !E.Where.IsSignal && !is_contained(Names, Name) &&
+        (IsInCycle || has(Name, Trait::Waits) ||
+         has(Name, Trait::EnablesSelfDeadlock) ||
+         has(Name, Trait::TerminatesAsynchronously)))
+      Names.push_back(Name);
+  }
+  return Names;
+}
+
+/// Returns true if the real library could take the place of the models of \p P.
+/// A verification task means them to choose, and so does a user who writes one.
+bool hasRealCounterpart(const InstrumentedProgram &P) {
+  return !P.T.Facts.IsVerificationTask && !isCrossCompiled(P.T.Flags) &&
+         none_of(P.PluginArgs, [](StringRef Option) {
+           return Option.split('=').first == "model-file";
+         });
+}
+
+/// Returns the claim that the real library hangs on the inputs of \p R and \p C.
+EngineAlarm makeRealHang(const Replayed &R, const Counterexample &C) {
+  EngineAlarm A;
+  A.HasInputs = A.OmitsChoices = A.IsEndless = true;
+  for (const Counterexample::Event &E : C.Events)
+    if (E.Where.Within.empty() &&
+        (E.K == Counterexample::Event::Kind::Input || E.Where.IsShape))
+      A.Inputs.push_back({E.Type, E.Value});
+  A.EnvironmentInputs = R.Was.value_or(ProgramInputs());
+  withRealLibrary(A.Instead);
+  return A;
+}
+
+} // namespace
+
+bool isObservedHang(const EngineResult &F) {
+  return F.Reply.alarm() && F.Reply.alarm()->IsEndless && F.Run.Confirmed;
+}
+
+void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
+             const TemporaryDirectory &Dir, const Limits &Within,
+             EngineResult &F, Clock::time_point Last) {
+  if (!F.Reply.alarm() ||
+      (!P.Alarms.Refusal.empty() &&
+       (!F.Reply.alarm()->IsEndless || P.T.Facts.HasThreads)))
+    return;
+  confirmAsReported(Source, P, Dir, Within, F, Last);
+  if (!F.Reply.alarm() || !F.Run.Confirmed || !hasRealCounterpart(P))
+    return;
+  const Counterexample Simulated = explain(F.Run, P.Report);
+  const std::vector<std::string> Calls = findDoubtfulCalls(Simulated);
+  if (Calls.empty() || !isEndless(Simulated, P.Report))
+    return;
+  EngineResult Real = F;
+  Real.Reply = makeRealHang(F.Run, Simulated);
+  confirmAsReported(Source, P, Dir, Within, Real, Last);
+  if (!Real.Reply.alarm() || !Real.Run.Confirmed ||
+      !isEndless(explain(Real.Run, P.Report), P.Report)) {
+    F.Reply = Answer::unknown(
+        "reports a violation that may be a false alarm: it needs simulated "
+        "results of " +
+        listOf(Calls) + ", and is not confirmed with the real ones");
+    F.Run = {};
+  } else if (Real.Run.Steps.back().Where.Line !=
+             F.Run.Steps.back().Where.Line) {
+    F = std::move(Real); // It is another loop that hangs.
+  }
 }
 
 } // namespace transver

@@ -6,6 +6,7 @@
 // replayed (Replay.h), and dropped if the replay refutes it. An unconfirmed
 // alarm is kept only if replay is inconclusive: the engine reports no inputs,
 // or the violation depends on the thread schedule or on allocation failures.
+// A hang that may stem from the library models must also occur without them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,6 +24,10 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
              const TemporaryDirectory &Dir, const Limits &Within,
              EngineResult &F,
              Clock::time_point Last = Clock::time_point::max());
+
+/// Returns true if the hang detector has confirmed the alarm of \p F. It observes
+/// what the woven automaton can only assume, so the caveats of that do not apply.
+bool isObservedHang(const EngineResult &F);
 
 /// Marks \p R as confirmed if it ended in a sanitizer fault that an automaton
 /// of \p P declares to be a violation.

@@ -236,7 +236,7 @@ void Query::replay(EngineResult &Result, const Limits &Own) {
   confirm(Source, Program, Dir, Own, Result, Last);
   // decide() knows only the soundness caveats of P, so apply those of any other
   // variant of the program here.
-  if (&Program != &P)
+  if (&Program != &P && !isObservedHang(Result))
     weaken(Result.Reply, Program,
            Result.NoProof.value_or(Program.Proofs.Refusal));
 }
@@ -323,7 +323,7 @@ bool Query::isDecisive(const EngineResult &Result) {
        --ProversLeft == 0))
     return true;
   if (Result.Reply.alarm())
-    return P.Alarms.Refusal.empty();
+    return P.Alarms.Refusal.empty() || isObservedHang(Result);
   if (!Result.Reply.proof())
     return false;
   (Result.Producer.IsNative ? NativeChecksPass : WovenChecksPass) = true;

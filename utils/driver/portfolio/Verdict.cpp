@@ -3,6 +3,7 @@
 
 #include "driver/portfolio/Verdict.h"
 #include "automaton/Liveness.h"
+#include "driver/portfolio/Confirm.h"
 #include "driver/portfolio/Models.h"
 #include "driver/project/SameProgram.h"
 #include "driver/support/Limits.h"
@@ -118,7 +119,8 @@ Verdict decide(ArrayRef<EngineResult> Done, const Caveats &Doubts,
       Native = &F;
     else if (F.Reply.proof() && (!True || (IsProof(F) && !IsProof(*True))))
       True = &F;
-    if (F.Reply.alarm() && !False)
+    if (F.Reply.alarm() &&
+        (!False || (!Doubts.NoAlarm.empty() && isObservedHang(F))))
       False = &F;
     const Inconclusive *Why = F.Reply.open();
     AllFailed &= Why && (Why->IsFailure || (Why->IsMinor && Done.size() > 1));
@@ -138,7 +140,8 @@ Verdict decide(ArrayRef<EngineResult> Done, const Caveats &Doubts,
       V.Proofs.emplace_back(Property, True->Producer.E);
 
   const bool IsProved = True && IsProof(*True),
-             IsViolated = False && Doubts.NoAlarm.empty();
+             IsViolated =
+                 False && (Doubts.NoAlarm.empty() || isObservedHang(*False));
   Alarm = IsViolated && !IsProved ? False : nullptr;
   if (IsProved && IsViolated) {
     V.Proofs.clear();
