@@ -6,9 +6,11 @@
 #include "passes/link/TaskIdioms.h"
 #include "passes/modular/Structure.h"
 #include "support/Compat.h"
+#include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
+#include "support/ast/Visitor.h"
 #include "weave/unit/OtherUnits.h"
 #include "clang/AST/StmtOpenMP.h"
 
@@ -21,17 +23,40 @@ static bool isInSystemHeader(const FunctionDecl &F) {
       F.getFirstDecl()->getLocation());
 }
 
+bool isInlineOnly(const FunctionDecl &Definition) {
+  return Definition.isExternallyVisible() && Definition.isInlined() &&
+         !Definition.isInlineDefinitionExternallyVisible();
+}
+
+static bool replacesAllocator(const FunctionDecl &F) {
+  return F.isExternallyVisible() && hasOwnBody(F) &&
+         has(F.getName(), Trait::IsReplaceableAllocator);
+}
+
+static bool isErrorHook(const Stmt *S) {
+  const auto *V = declOf<VarDecl>(S);
+  return V && has(V->getName(), Trait::HoldsCallback);
+}
+
 CallStructure::CallStructure(Program &P, UnitCFAs &Unit,
                              const FunctionDecl *Entry)
     : P(P), Unit(Unit),
       IsClosed(Entry && Entry->isMain() && !hasOtherUnits(P.Context)),
-      IsTask(isWrittenForVerifiers(P.Context)) {
+      IsTask(isWrittenForVerifiers(P.Context)),
+      SetsErrorHook(
+          anyInUserCode(P.Context, isErrorHook) ||
+          llvm::any_of(
+              fileScopeDecls<VarDecl>(P.Context), [](const VarDecl *V) {
+                return V->hasInit() && has(V->getName(), Trait::HoldsCallback);
+              })) {
   llvm::StringSet<> Aliased;
   for (const FunctionDecl *F : fileScopeDecls<FunctionDecl>(P.Context))
     Aliased.insert(definingSymbolOf(*F));
   const bool HasAssembly = !fileScopeDecls<FileScopeAsmDecl>(P.Context).empty();
   for (const UnitCFAs::Function &Each : Unit.Functions) {
     const FunctionDecl &F = *Each.Decl;
+    if (replacesAllocator(F))
+      Allocators.push_back(&F);
     const bool RunsUnasked =
         findAttribute<ConstructorAttr>(F) || findAttribute<DestructorAttr>(F);
     const bool IsOwn =
@@ -48,19 +73,24 @@ CallStructure::CallStructure(Program &P, UnitCFAs &Unit,
     for (const FunctionDecl *Taken : Unit.calls().takenFunctions())
       if (const FunctionDecl *Definition = Taken->getDefinition())
         addRoot(*Definition);
+  if (Entry && Entry->isMain())
+    addImplicitRoots();
   for (size_t I = 0; I < P.Storage.size(); ++I)
     scan(P.Storage[I]);
   for (Function &F : P.Storage) {
     if (!Numbers.count(&F))
       order(F);
-    F.IsExported =
-        !Entry && F.IsOpen && F.Decl.isExternallyVisible() &&
-        !F.Decl.isWeak() &&
-        (!F.Decl.isInlined() || F.Decl.isInlineDefinitionExternallyVisible());
+    F.IsExported = !Entry && F.IsOpen && F.Decl.isExternallyVisible() &&
+                   !F.Decl.isWeak() && !isInlineOnly(F.Decl);
   }
   for (const auto &[From, To, At] : Indirect)
     if (llvm::is_contained(From->Component, To))
       From->Problems.emplace_back(At, "this call may start a recursion");
+}
+
+/// Returns true if the processor selects one of several bodies for \p F.
+static bool hasVersions(const FunctionDecl &F) {
+  return F.isMultiVersion() && !F.hasAttr<TargetClonesAttr>();
 }
 
 Function &CallStructure::functionOf(const FunctionDecl &Definition) {
@@ -69,7 +99,8 @@ Function &CallStructure::functionOf(const FunctionDecl &Definition) {
     return *Known;
   Known = &P.Storage.emplace_back(Definition);
   Known->Name = Definition.getNameAsString();
-  if (Definition.hasAttr<OverloadableAttr>() || !llvm::isASCII(Known->Name))
+  if (Definition.hasAttr<OverloadableAttr>() || hasVersions(Definition) ||
+      !llvm::isASCII(Known->Name))
     Known->Name = "function" + std::to_string(P.Storage.size());
   return *Known;
 }
@@ -78,6 +109,49 @@ void CallStructure::addRoot(const FunctionDecl &Definition) {
   Function &F = functionOf(Definition);
   if (!std::exchange(F.IsOpen, true))
     P.Roots.push_back(&F);
+}
+
+/// Returns true if the functions to which \p V points run at the start or the end.
+static bool isStartupTable(const VarDecl *V) {
+  const auto *Section = findAttribute<SectionAttr>(*V);
+  return Section &&
+         llvm::any_of(
+             ArrayRef<StringRef>(
+                 {".init_array", ".preinit_array", ".fini_array", ".ctors",
+                  ".dtors", "__mod_init_func", "__mod_term_func", ".CRT$"}),
+             [&](StringRef Name) { return Section->getName().contains(Name); });
+}
+
+static bool hasStartupTable(const ASTContext &Context) {
+  return llvm::any_of(fileScopeDecls<VarDecl>(Context), isStartupTable) ||
+         anyInUserCode(Context, [](const Stmt *S) {
+           return llvm::any_of(variablesDeclaredBy(S), isStartupTable);
+         });
+}
+
+bool hasHiddenCalls(const ASTContext &Context) {
+  return hasStartupTable(Context) ||
+         llvm::any_of(fileScopeDecls<FunctionDecl>(Context),
+                      [&](const FunctionDecl *F) {
+                        return F->hasAttr<IFuncAttr>() || hasVersions(*F) ||
+                               (replacesAllocator(*F) &&
+                                !isWrittenForVerifiers(Context));
+                      });
+}
+
+/// Adds the functions that the loader or the library may call in a whole program.
+void CallStructure::addImplicitRoots() {
+  for (const FunctionDecl *Allocator : Allocators)
+    addRoot(*Allocator);
+  for (const FunctionDecl *F : fileScopeDecls<FunctionDecl>(P.Context))
+    if (const auto *Indirection = F->getAttr<IFuncAttr>())
+      for (const UnitCFAs::Function &Each : Unit.Functions)
+        if (Each.Decl->getName() == Indirection->getResolver())
+          addRoot(*Each.Decl);
+  if (hasStartupTable(P.Context))
+    for (const FunctionDecl *Taken : Unit.calls().takenFunctions())
+      if (const FunctionDecl *Definition = Taken->getDefinition())
+        addRoot(*Definition);
 }
 
 bool runsCode(const Expr &E, const ASTContext &Context) {
@@ -158,6 +232,8 @@ void CallStructure::scan(Function &F) {
     if (!std::exchange(F.IsOpaque, true))
       F.Problems.emplace_back(At, (What + " is not analyzed").str());
   };
+  if (hasVersions(F.Decl))
+    GiveUp(F.Decl.getLocation(), "a function with several versions");
   for (const ParmVarDecl *Parameter : F.Decl.parameters())
     if (hasHiddenCode(*Parameter))
       GiveUp(Parameter->getLocation(), "code in a type");
@@ -206,8 +282,7 @@ Target CallStructure::classify(Function &F, const CallExpr &Call) {
     return classifyExternal(F, Call, *Named);
   if (Graph.isFunction(N)) {
     const FunctionDecl &Definition = *Unit.Functions[N].Decl;
-    if (Definition.isExternallyVisible() && Definition.isInlined() &&
-        !Definition.isInlineDefinitionExternallyVisible())
+    if (isInlineOnly(Definition))
       F.Replaceable.insert(Definition.getNameAsString());
     if (Definition.isWeak()) {
       F.Problems.emplace_back(Call.getBeginLoc(),
@@ -234,6 +309,14 @@ Target CallStructure::classify(Function &F, const CallExpr &Call) {
   return {};
 }
 
+/// Returns true for a struct of function pointers, such as that of fopencookie().
+static bool hasCallbacks(QualType T) {
+  const RecordDecl *Record = T->getAsRecordDecl();
+  return Record && llvm::any_of(Record->fields(), [](const FieldDecl *Field) {
+           return Field->getType()->isFunctionPointerType();
+         });
+}
+
 Target CallStructure::classifyExternal(Function &F, const CallExpr &Call,
                                        const FunctionDecl &Callee) {
   const std::string Name = Callee.getNameAsString();
@@ -258,8 +341,19 @@ Target CallStructure::classifyExternal(Function &F, const CallExpr &Call,
     return Object(Name + "() may wait forever");
   if (has(Callee, Trait::StartsAsyncCode))
     return Object("the code that " + Name + "() starts is not analyzed");
+  if (SetsErrorHook && has(Callee, Trait::MayExit))
+    return Object("the function that " + Name + "() calls is unknown");
   Target Found{Target::Library};
+  // A stream allocates its buffer. The other stateful functions have any effect anyway.
+  if (effectOfLibraryCall(Call) == External::Output ||
+      has(Callee, Trait::DuplicatesString))
+    for (const FunctionDecl *Allocator : Allocators) {
+      addIndirectCall(F, *Allocator, Call.getBeginLoc());
+      Found = {};
+    }
   for (const Expr *Argument : Call.arguments()) {
+    if (hasCallbacks(Argument->getType()))
+      return Object("the functions that " + Name + "() calls are unknown");
     if (!Argument->getType()->isFunctionPointerType())
       continue;
     const auto *Passed = declOf<FunctionDecl>(Argument->IgnoreParenCasts());

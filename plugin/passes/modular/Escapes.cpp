@@ -3,6 +3,7 @@
 
 #include "analysis/effects/LibraryCalls.h"
 #include "passes/modular/Structure.h"
+#include "support/Formats.h"
 #include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/Parents.h"
@@ -60,6 +61,21 @@ public:
   }
 
 private:
+  /// Returns true if the argument \p Index may meet a `%p`, which `scanf` reads back.
+  bool printsAddress(const CallExpr &Call, unsigned Index) const {
+    const FunctionDecl &Callee = *Call.getDirectCallee();
+    const unsigned Named = Callee.getNumParams();
+    if (!has(Callee, Trait::TakesPrintfFormat) || !Named || Index < Named)
+      return false;
+    const auto *Format = dyn_cast<clang::StringLiteral>(
+        Call.getArg(Named - 1)->IgnoreParenCasts());
+    return !Format || Format->getCharByteWidth() != 1 ||
+           !parsePrintfFormat(Format->getString(), Context,
+                              [](const auto &, StringRef Spelling) {
+                                return Spelling.back() != 'p';
+                              });
+  }
+
   bool isCaptured(const CallExpr &Call, const Expr &E) const {
     const unsigned Index =
         llvm::find_if(Call.arguments(),
@@ -80,7 +96,7 @@ private:
     return Effect == External::Resizes || Effect == External::Jumps ||
            (Effect == External::Stateful && !has(Callee, Trait::NoCapture)) ||
            has(Callee, Trait::StoresEndPointer) ||
-           has(Callee, Trait::SplitsString) ||
+           has(Callee, Trait::SplitsString) || printsAddress(Call, Index) ||
            Callee.getName().contains("expect") ||
            (holdsPointer(Call.getType(), Context) && !IsDiscarded);
   }
@@ -97,7 +113,8 @@ std::set<unsigned> findEscapes(const Function &F, const CallStructure &Calls,
   const EscapeFinder Finder(F, Calls);
   std::set<unsigned> Captures;
   for (const ParmVarDecl *P : F.Decl.parameters())
-    if (P->getType()->isPointerType() && !P->getType().isVolatileQualified())
+    if (Scalar::of(P->getType(), F.Decl.getASTContext()).Stride &&
+        P->getType()->isPointerType() && !P->getType().isVolatileQualified())
       Known.Stable.insert(P);
   forEachOutsideSizeof(F.Decl.getBody(), [&](const Stmt *S) {
     const auto *V = declOf<VarDecl>(S);

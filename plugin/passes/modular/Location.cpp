@@ -144,8 +144,10 @@ Overlap Aliasing::overlap(const Location &A, const Location &B) const {
   if (!A.isDirect())
     return isBehindParameter(A) && isBehindParameter(B) ? Overlap::UnlessApart
                                                         : Overlap::Possible;
+  // No struct contains it, but a pointer may reach each of its bytes.
   if (A.Root == Errno)
-    return If(!B.isDirect() && B.Size <= A.Size && !B.Steps.back().Offset);
+    return If(!B.isDirect() && B.Size <= A.Size &&
+              B.Steps.back().Offset < A.Size);
   if (B.isDirect() || !isExposed(*A.Root))
     return Overlap::No;
   if (!isBehindParameter(B))

@@ -103,6 +103,11 @@ struct Aliasing {
   Overlap overlap(const Location &A, const Location &B) const;
   /// Tells whether \p Written may change which memory \p L is.
   Overlap redirects(const Location &Written, const Location &L) const;
+  /// Returns true if it may matter whether \p L is accessed before \p Written or after.
+  bool interferes(const Location &Written, const Location &L) const {
+    return overlap(Written, L) != Overlap::No ||
+           redirects(Written, L) != Overlap::No;
+  }
 
 private:
   bool isBehindParameter(const Location &L) const {

@@ -15,6 +15,11 @@ Value Lowering::lowerCall(const CallExpr &E) {
   if (E.isUnevaluatedBuiltinCall(Context) ||
       (Named && Named->getBuiltinID() == Builtin::BI__builtin_assume))
     return any(scalarOf(E.getType()));
+  // Clang evaluates only the operand that it selects.
+  if (E.getBuiltinCallee() == Builtin::BI__builtin_fpclassify &&
+      llvm::any_of(llvm::drop_end(E.arguments()),
+                   [&](const Expr *A) { return runsCode(*A, Context); }))
+    giveUp(E);
   SmallVector<const Expr *> Operands(E.arguments());
   if (!Named)
     Operands.push_back(E.getCallee());
@@ -144,7 +149,8 @@ Value Lowering::libraryResult(const CallExpr &E, const Values &Arguments) {
   if ((Is(Trait::ReturnsAtMostArg3) || Is(Trait::CountsAtMostArg3)) && Has(2) &&
       (!Is(Trait::TakesMessageFlags) || (Has(3) && Arguments[3].Constant == 0)))
     Ensure((Type.IsSigned || Is(Trait::CountsAtMostArg3)
-                ? "(i64)" + Own + " < 0 || "
+                ? "(" + Scalar{Type.Bits, true}.name().str() + ")" + Own +
+                      " < 0 || "
                 : "") +
            "(u64)" + Own + " <= (u64)" + Arguments[2].operand());
   if ((Is(Trait::SearchesString) || Is(Trait::SearchesArray) ||
@@ -160,6 +166,7 @@ bool Lowering::consumesInput(const CallExpr &E, const Values &Arguments,
                              const Value &Result) {
   const auto Is = [&](Trait T) { return hasExactly(plainNameOf(E), T); };
   if (!Result.Type || Is(Trait::TakesMessageFlags) || Is(Trait::ParsesOption) ||
+      Is(Trait::ReturnsNextOption) ||
       !(Is(Trait::ReturnsNextByte) || Is(Trait::ConsumesInputUnlessEOF) ||
         Is(Trait::ConsumesInputIfPositive)))
     return false;

@@ -188,6 +188,14 @@ Lowering::LValue Lowering::lowerMember(const MemberExpr &E, bool IsAccessed) {
   return Object;
 }
 
+/// Returns true if \p V may be a name that the linker or the library gives to other
+/// variables, as `__start_NAME` is for a section and `__environ` for `environ`.
+static bool isLinkerSymbol(const VarDecl &V) {
+  return compat::startsWith(V.getName(), "__") &&
+         V.hasDefinition() == VarDecl::DeclarationOnly &&
+         !V.getType().isConstant(V.getASTContext());
+}
+
 Lowering::LValue Lowering::lvalue(const Expr *E, bool IsAccessed) {
   E = E->IgnoreParens();
   // An unknown form, such as a lane of a vector, may be part of any variable.
@@ -201,6 +209,8 @@ Lowering::LValue Lowering::lvalue(const Expr *E, bool IsAccessed) {
       Found = {Location::of(*V), IsAccessed && V->getType()->isScalarType()
                                      ? Found.Address
                                      : addressOf(*V)};
+    if (isLinkerSymbol(*V))
+      Found.Where = Location::anywhere(Location::Reach::Shared);
   } else if (const auto *Member = dyn_cast<MemberExpr>(E)) {
     Found = lowerMember(*Member, IsAccessed);
   } else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E)) {
@@ -274,7 +284,7 @@ Value Lowering::load(const Expr &E, const LValue &From) {
 
 bool Lowering::isUnstable(const Location &Where) const {
   return llvm::any_of(Unstable, [&](const Location &Written) {
-    return Known.overlap(Written, Where) != Overlap::No;
+    return Known.interferes(Written, Where);
   });
 }
 

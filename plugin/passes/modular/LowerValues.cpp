@@ -224,7 +224,12 @@ Value Lowering::lowerBinary(const BinaryOperator &E) {
     value(E.getLHS());
     return value(E.getRHS());
   }
-  const Values Both = values(E, {E.getLHS(), E.getRHS()});
+  Values Both = values(E, {E.getLHS(), E.getRHS()});
+  // An offset that is computed from a pointer does not lead to that pointer's object.
+  for (const auto &[Own, Operand] :
+       {std::pair(&Both[0], E.getLHS()), {&Both[1], E.getRHS()}})
+    if (!Operand->getType()->isPointerType())
+      Own->Target = {};
   if (Both[0].Constant && Both[1].Constant)
     if (const std::optional<Value> Folded = fold(E))
       return *Folded;
@@ -278,8 +283,11 @@ Value Lowering::lowerConditional(const AbstractConditionalOperator &E) {
     Assumed.clear();
   const Value Else = convert(value(E.getFalseExpr()), Type);
   if (Code.Nodes.size() == Begin) {
-    if (Test.Constant || !Type)
-      return Test.Constant.value_or(0) ? Then : Else;
+    if (Test.Constant)
+      return *Test.Constant ? Then : Else;
+    // A pointer to an array of variable length has no value, but either target.
+    if (!Type)
+      return {};
     return {Test.operand(4) + " ? " + Then.operand(4) + " : " + Else.operand(4),
             Type, 3, std::max(Then.Magnitude, Else.Magnitude)};
   }
@@ -352,7 +360,7 @@ void Lowering::unsequenced(const Stmt &Parent, unsigned Count,
     for (size_t W = Marks[I].Writes; W < Marks[I + 1].Writes; ++W) {
       const auto Meets = [&](ArrayRef<Location> Log, size_t Mark::*Of) {
         const auto IsHit = [&](const Location &L) {
-          return Known.overlap(Writes[W], L) != Overlap::No;
+          return Known.interferes(Writes[W], L);
         };
         return llvm::any_of(
                    Log.slice(Marks[0].*Of, Marks[I].*Of - Marks[0].*Of),

@@ -50,7 +50,7 @@ private:
   Interface lower(Function &F) {
     const auto IsExposed = [&](const VarDecl &V) {
       return HasAliases || V.isExternallyVisible() || V.hasAttr<UsedAttr>() ||
-             Unit.isAddressTaken(&V);
+             findAttribute<SectionAttr>(V) || Unit.isAddressTaken(&V);
     };
     Aliasing Known{IsExposed};
     Known.Input = P.Input;
@@ -220,9 +220,10 @@ extern "C" bool transverRunModule(Job &J) {
                   didYouMean(Nearest));
   const bool IsClosed = Entry && Entry->isMain() && Opts.ProvedLines.empty() &&
                         !hasOtherUnits(Context);
+  // The induction over the whole program does not follow hidden calls.
   const bool MayBeWhole =
       (IsClosed || (Entry && !J.Models.Directory.empty())) &&
-      Opts.Clauses == ClauseDialect::None;
+      Opts.Clauses == ClauseDialect::None && !hasHiddenCalls(Context);
   // There, the user's options may speak of arrays and of earlier iterations.
   if (MayBeWhole && !Opts.Candidates.empty() &&
       (IsClosed || llvm::any_of(Opts.Candidates, [](StringRef C) {

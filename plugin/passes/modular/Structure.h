@@ -33,6 +33,7 @@ public:
 private:
   Function &functionOf(const clang::FunctionDecl &Definition);
   void addRoot(const clang::FunctionDecl &Definition);
+  void addImplicitRoots();
   void scan(Function &F);
   Target classify(Function &F, const clang::CallExpr &Call);
   Target classifyExternal(Function &F, const clang::CallExpr &Call,
@@ -43,8 +44,11 @@ private:
 
   Program &P;
   UnitCFAs &Unit;
-  bool IsClosed; ///< All code that runs starts from the unit's `main`.
-  bool IsTask;   ///< It declares the C library itself.
+  bool IsClosed;      ///< All code that runs starts from the unit's `main`.
+  bool IsTask;        ///< It declares the C library itself.
+  bool SetsErrorHook; ///< error() may call a function of the program.
+  /// The unit's own `malloc` and its like, which the library calls too.
+  std::vector<const clang::FunctionDecl *> Allocators;
   llvm::DenseMap<const clang::FunctionDecl *, Function *> ByDecl;
   llvm::DenseMap<const clang::CallExpr *, Target> Targets;
   /// The calls for which no ranking function can be checked.
@@ -57,6 +61,13 @@ private:
 
 /// Returns true if \p E has a side effect, or may run a loop or even a pure function.
 bool runsCode(const clang::Expr &E, const clang::ASTContext &Context);
+
+/// Returns true if a call of \p Definition may run that of another unit instead.
+bool isInlineOnly(const clang::FunctionDecl &Definition);
+
+/// Returns true if the loader runs or selects a function that is no constructor, or if
+/// the library calls the unit's own allocator. A task for verifiers has no such library.
+bool hasHiddenCalls(const clang::ASTContext &Context);
 
 /// Fills in Function::Loops: the loop statements, and the labels of backward jumps.
 void findLoops(Function &F);

@@ -211,6 +211,10 @@ std::string writeComment(const Program &P, const Job &J,
     for (const Cycle &L : F->Loops)
       if (L.IsIntended)
         Assumed.insert("the loops that are marked as intended end");
+    if (F->IsCalled && isInlineOnly(F->Decl) &&
+        !P.Context.getSourceManager().isInSystemHeader(F->Decl.getLocation()))
+      Assumed.insert("each inline function does the same as its external "
+                     "definition");
     if (!F->Foreign.empty())
       Assumed.insert(
           "what the first comments of the appended files assume holds");

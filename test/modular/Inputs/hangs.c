@@ -2,6 +2,7 @@
 
 #define _GNU_SOURCE
 #include <errno.h>
+#include <getopt.h>
 #include <math.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -410,6 +411,73 @@ void hang_call_in_typeof(int n) {
 }
 
 void hang_bound_in_result_type(int n) { int (*(*f)(void))[spin(n) + 1]; }
+
+static struct node *current;
+static int peek(void) { return current->count; }
+static int drop(void) { return current->count = 0; }
+static int step(void) { return current = current->next, 0; }
+// GCC evaluates the last argument first.
+void hang_read_of_moved_cell(struct node *p) {
+  current = p, current->count = 0;
+  for (int seen = sum(peek(), step()); seen;)
+    ;
+}
+void hang_write_of_moved_cell(struct node *p) {
+  current = p;
+  sum(step(), drop());
+  while (peek())
+    ;
+}
+
+void hang_choice_of_matrices(int n, int first) {
+  int a[2], b[2];
+  for (a[0] = 0; a[0] < 9; a[0]++)
+    (*(first ? (int (*)[n])a : (int (*)[n])b))[0] = 0;
+}
+
+void hang_getopt_long_back(int argc, char **argv, struct option *all) {
+  while (getopt_long(argc, argv, "a", all, 0) > 0)
+    optind--;
+}
+
+void hang_printed_address(void) {
+  char text[32];
+  void *p;
+  int i;
+  snprintf(text, sizeof text, "%p", (void *)&i);
+  sscanf(text, "%p", &p);
+  for (i = 0; i < 9; i++)
+    *(int *)p = 0;
+}
+
+void hang_errno_byte(const char *s) {
+  char *bytes = (char *)&errno;
+  for (bytes[1] = 0; bytes[1] < 9; bytes[1]++)
+    strtol(s, 0, 10);
+}
+
+void hang_unselected_class(int n) {
+  while (n > 0)
+    __builtin_fpclassify(n--, 0, 0, 0, 0, 1.0);
+}
+
+static int tally __attribute__((section("tallies")));
+extern int __start_tallies[];
+void hang_section_symbol(void) {
+  for (tally = 0; tally < 9; tally++)
+    __start_tallies[0] = 0;
+}
+void hang_section_pointer(int *start) {
+  for (tally = 0; tally < 9; tally++)
+    *start = 0;
+}
+
+void hang_second_name_of_environ(char **list) {
+  __environ = 0;
+  environ = list;
+  while (__environ)
+    ;
+}
 
 // Only an invalid access ends these.
 void hang_no_exit(int *p) {
