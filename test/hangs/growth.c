@@ -3,6 +3,7 @@
 // RUN: for level in -O0 -O2; do %monitored -g $level %s -o %t && %python %S/Inputs/ways.py %s %t || exit; done
 // RUN: %monitored -g -O1 -fsanitize=address,fuzzer-no-link %s -o %t && %python %S/Inputs/ways.py %s %t counter vector list
 #include "Inputs/ways.h"
+#include <assert.h>
 
 #define STUCK for (int at = 0; at < 60; at += packet[at])
 struct text { char *bytes; size_t size, capacity; };
@@ -112,4 +113,41 @@ CASE(walks_to_the_end) {
     n->next = calloc(1, sizeof *n);
   }
   keep((long)&first);
+}
+CASE(asserted_size) {
+  struct text t = {0};
+  STUCK // error: a failed assertion or abort\(\) is no way out
+    assert(append(&t, "a", 1) && t.size < INT32_MAX);
+}
+// Each element has a reference count, so enlarging the array writes through all of them.
+struct array { size_t count, capacity; long **items; };
+OPAQUE void push(struct array *a, long *owners) {
+  if (a->count == a->capacity) {
+    long **larger = malloc((a->capacity = 2 * a->capacity + 8) * sizeof *larger);
+    for (size_t i = 0; i < a->count; i++)
+      ++*(larger[i] = a->items[i]), keep(--*a->items[i]);
+    free(a->items), a->items = larger;
+  }
+  a->items[a->count++] = owners;
+  for (volatile int slow = 0; slow < 50; slow++);
+}
+CASE(counted_elements) {
+  struct array a = {0};
+  long owners = 0;
+  STUCK // error: the elements of its growing buffers
+    push(&a, &owners);
+}
+CASE(fills_the_array) {
+  struct array a = {0};
+  long owners = 0;
+  while (keep(a.count) < 12000000)
+    push(&a, &owners);
+}
+CASE(narrow_counter) {
+  for (uint32_t i = 0; i < (uint64_t)one << 33; i++) // error: a counter of 32 bits cannot reach 8589934592
+    keep(i);
+}
+CASE(counter_just_fits) {
+  for (uint32_t i = 4000000000u; i < (uint64_t)one * UINT32_MAX; i++)
+    keep(i);
 }

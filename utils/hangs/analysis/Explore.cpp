@@ -28,6 +28,17 @@ constexpr unsigned StateCost = 1000;
 
 } // namespace
 
+/// Returns true if a path has jumped to nowhere, or recurses into an element.
+static bool isAstray(Machine &M, Event End) {
+  const ArrayRef<Frame> Frames = M.state().Frames;
+  return (End == Event::UnknownTarget && M.next().K == Instruction::Jump &&
+          !M.next().IsSystem && M.next().First.Offset != reg::Operand) ||
+         (End == Event::UnknownBranch && any_of(Frames, [&](const Frame &F) {
+            return &F != &Frames.back() &&
+                   F.ReturnAddress == Frames.back().ReturnAddress;
+          }));
+}
+
 bool explorePaths(Machine &M, const State &Start, uint64_t Heads,
                   function_ref<bool(Event)> OnEnd,
                   DenseSet<uint64_t> *Growing) {
@@ -46,6 +57,8 @@ bool explorePaths(Machine &M, const State &Start, uint64_t Heads,
       Growing->insert(P.Deviation);
     if (End == Event::OutOfBudget)
       return false;
+    if (M.TrustsElements && isAstray(M, End))
+      continue;
     if (End != Event::UnknownBranch) {
       if (End != Event::Undefined && !OnEnd(End))
         return false;
@@ -59,7 +72,7 @@ bool explorePaths(Machine &M, const State &Start, uint64_t Heads,
       Key.push_back(F.ReturnAddress);
     // A loop without a known condition has no counter to preserve.
     unsigned &Visits = P.Visits[hash_combine_range(Key.begin(), Key.end())];
-    Visits += M.KnownBranches != Branches;
+    Visits += M.KnownBranches != Branches && !M.TrustsElements;
     Key.push_back(std::min(Visits, MaxUnrolled));
     // Paths that differ in their deviation must not hide each other.
     if (Growing)
@@ -97,8 +110,12 @@ DenseSet<uint64_t> findGrowingBuffers(Machine &M, const Cycle &C) {
 static bool isDoomed(Machine &M) {
   if (!M.library().IgnoresAborts)
     return false;
-  const SaveAndRestore<int64_t> OwnBudget(M.Budget, StateCost);
-  return M.run() == Event::Undefined;
+  // The dynamic linker may have to look up the function that aborts.
+  const int64_t Reserved = std::max<int64_t>(M.Budget - 50000, 0);
+  M.Budget -= Reserved;
+  const Event End = M.run();
+  M.Budget += Reserved;
+  return End == Event::Undefined;
 }
 
 /// Returns Event::Head on success, and otherwise the obstacle.

@@ -11,6 +11,12 @@
 // Paths are merged at unknown branches. A path on which a sanitizer reports an
 // error is dropped.
 //
+// The elements of a growing buffer are unknown, so code that copies and releases
+// them, with reference counts or destructors, may seem to do anything. With
+// Machine::TrustsElements, a store through an unknown pointer has no effect, a
+// jump table keeps its present target, and a recursion is followed for one
+// level. A result then rests on an assumption.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_HANGS_ANALYSIS_EXPLORE_H

@@ -52,7 +52,7 @@ public:
     // out first. A handler may make abort() return to a test framework.
     M.library().IgnoresAborts =
         M.P.Request.IsTest ? T.IsStuck && T.Grows : !handlesAbort(M.P);
-    if (search(T)) {
+    if (search(T) || growsForever(T)) {
       Result.CounterBits = T.IsStuck ? 0 : M.OutOfRange.Bits;
       Result.Bound = M.OutOfRange.Bound;
       Result.Verdict = HangInfinite;
@@ -170,6 +170,22 @@ private:
         return false;
       }
     }
+  }
+
+  /// An assumption is better than waiting until the memory is used up, but only
+  /// for a loop that has been stuck before.
+  bool growsForever(const Trend &T) {
+    if (End != Event::OutOfBudget || !T.IsStuck || !T.Grows || T.Dispatches ||
+        !M.P.Request.MayWarn || M.P.Request.IsTest)
+      return false;
+    M.restore(Result.Start);
+    M.Budget = 2 * StuckBudget;
+    for (uint64_t N = 0; N < T.Period; ++N)
+      if (M.run() != Event::Head)
+        return false;
+    Found = {Result.Start, M.save(), T.Period};
+    M.TrustsElements = true;
+    return M.TrustsElements = repeatsForever(M, Found);
   }
 
   bool decidesBranch(uint64_t Byte) {

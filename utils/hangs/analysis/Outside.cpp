@@ -139,6 +139,9 @@ std::vector<StringRef> listAssumptions(Machine &M) {
                M.Files[*Call.Descriptor].K == OpenFile::Socket;
       }))
     Assumptions.push_back("the peer does not reset the connection");
+  if (M.TrustsElements)
+    Assumptions.push_back(
+        "the elements of its growing buffers do not end the loop");
   if (M.library().Seen.Aborts)
     Assumptions.push_back("a failed assertion or abort() is no way out");
   return Assumptions;

@@ -166,8 +166,12 @@ Event Kernel::readFile(bool HasOffset) {
 }
 
 Event Kernel::seekFile() {
-  const OpenFile *F = inputFile();
-  if (!F)
+  const OpenFile *F = fileAt(argument(0, 4));
+  if (F && (F->K == OpenFile::Pipe || F->K == OpenFile::Socket))
+    return finish(errorResult(ESPIPE));
+  if (F && (F->K == OpenFile::Null || (M.isFrozen() && F->Flags & O_APPEND)))
+    return finish({F->Size});
+  if (!(F = inputFile()))
     return Event::Waits;
   const Value Distance = M.get(distanceOf(*F)), Offset = argument(1),
               Whence = argument(2, 4);
@@ -186,6 +190,9 @@ Event Kernel::seekFile() {
 
 Event Kernel::writeFile(long Number) {
   const OpenFile *F = fileAt(argument(0, 4));
+  if (F && F->K == OpenFile::Null && M.isFrozen() && Number == SYS_write &&
+      !F->IsWritable)
+    return finish(argument(2)); // The stand-in for a log.
   if (!F || F->Write || Number == SYS_sendmsg)
     return refuse(Number == SYS_write    ? "write"
                   : Number == SYS_writev ? "writev"
@@ -255,13 +262,17 @@ Event Kernel::describePath(Value Directory, Value Path, Value To,
 /// A loop that opens a file again and again usually waits for it to change. A
 /// recursion does not. One file can be open at a time.
 Event Kernel::openFile() {
-  const std::optional<std::string> Path =
-      pathAt(M, argument(0, 4), argument(1));
+  std::optional<std::string> Path = pathAt(M, argument(0, 4), argument(1));
   const Value Flags = argument(2, 4), Opened = M.get({reg::OpenedFile, 8});
-  if ((!M.Target.IsCall && !M.isFrozen()) || !Path || Flags.L ||
-      Flags.Bits & ~(O_CLOEXEC | O_NONBLOCK | O_NOCTTY) || Opened.L ||
-      Opened.Bits || M.P.Request.LowestFree < 0)
+  const bool IsLog = M.isFrozen() && Flags.Bits & O_APPEND;
+  if ((!M.Target.IsCall && !M.isFrozen()) || !Path || Flags.L || Opened.L ||
+      Opened.Bits ||
+      (Flags.Bits & ~(O_CLOEXEC | O_NONBLOCK | O_NOCTTY) && !IsLog))
     return Event::Waits;
+  if (M.P.Request.LowestFree < 0)
+    return finish(errorResult(EMFILE));
+  if (IsLog)
+    Path = "/dev/null";
   if (access(Path->c_str(), R_OK))
     return finish(errorResult(errno));
   const OpenFile *F = M.Files.open(*Path);
@@ -272,11 +283,18 @@ Event Kernel::openFile() {
 }
 
 Event Kernel::closeFile() {
-  const OpenFile *F = fileAt(argument(0, 4));
-  if (F && F->K == OpenFile::Closed)
+  OpenFile *F = fileAt(argument(0, 4));
+  if (!F || F->K == OpenFile::Closed)
     return refuse("close", &OpenFile::Read);
-  if (!F || reinterpret_cast<uint64_t>(F) != M.get({reg::OpenedFile, 8}).Bits)
-    return Event::Waits;
+  if (reinterpret_cast<uint64_t>(F) != M.get({reg::OpenedFile, 8}).Bits) {
+    // The stack may have run out while a file was open.
+    if (!M.Target.IsCall || M.IsAbstract || F->IsWritable ||
+        (F->K != OpenFile::Regular && F->K != OpenFile::Null))
+      return Event::Waits;
+    Readers.erase(F->Inode);
+    *F = {};
+    return finish({});
+  }
   M.set({reg::OpenedFile, 8}, {});
   if (F->K == OpenFile::Regular && F->Index < reg::MaxFiles)
     M.set(distanceOf(*F), {});
@@ -335,6 +353,12 @@ Event Kernel::emulateFrozen(long Number) {
                           : nullptr;
   switch (Number) {
   case SYS_alarm:
+  case SYS_fsync:
+  case SYS_fdatasync:
+  case SYS_madvise:
+  case SYS_setsockopt:
+  case SYS_timerfd_settime:
+  case SYS_utimensat:
     return finish({});
   case SYS_getppid:
   case SYS_gettid:
@@ -411,6 +435,8 @@ Event Kernel::emulate(long Number) {
     return finish({uint64_t(M.P.id())});
   case SYS_getuid:
   case SYS_geteuid:
+  case SYS_getgid:
+  case SYS_getegid:
     return finish({uint64_t(syscall(Number))});
   case SYS_sched_yield:
     return M.Others.HasThreads ? Event::Waits : finish({});

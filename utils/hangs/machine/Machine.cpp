@@ -197,7 +197,8 @@ inline Event Machine::loadOperand(const Instruction &I, Value Address) {
 }
 
 Event Machine::storeSomewhere(Value Address) {
-  return labelOfSum(Address, {0, Unknown}) == Buffer || DropsUnknownStores
+  return labelOfSum(Address, {0, Unknown}) == Buffer || DropsUnknownStores ||
+                 TrustsElements
              ? Event::None
              : Event::UnknownStore;
 }
@@ -378,7 +379,8 @@ Event Machine::executeTransfer(const Instruction &I) {
   if (I.MemorySize && loadOperand(I, addressOf(I, false)) != Event::None)
     return Event::Unsupported;
   const Value To = operand(I, I.First);
-  if (To.L)
+  if (To.L && !(TrustsElements && I.K == Instruction::Jump &&
+                isInt<16>(To.Bits - I.PC)))
     return Event::UnknownTarget;
   S.PC = To.Bits;
   if (I.K == Instruction::Jump) {

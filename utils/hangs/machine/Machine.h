@@ -76,6 +76,7 @@ public:
   bool IsAbstract = false;
   /// If set, a store to an unknown address is dropped. That is unsound.
   bool DropsUnknownStores = false;
+  bool TrustsElements = false; ///< See analysis/Explore.h. That is unsound too.
   /// The last comparison in the first frame that an unknown operand could not
   /// affect, because it has fewer bytes than the other one needs.
   struct {

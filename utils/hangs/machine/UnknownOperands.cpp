@@ -26,11 +26,12 @@ Label Machine::labelOfSum(Value A, Value B) {
   return Buffer;
 }
 
-/// The known bytes bound each operand. If the flags are the same for the least
+/// A narrow value that has been extended has a range. If the flags are the same for the least
 /// and the greatest difference, those of the example values hold for all.
 void Machine::compareRanges(const Instruction &I, uint64_t A, uint64_t B,
                             uint64_t LabelsOfA, uint64_t LabelsOfB) {
-  if (I.First.Size > 8 || !I.FlagsChanged.Size)
+  // The heuristics take one unknown byte for a value that changes.
+  if (I.First.Size > 8 || !I.FlagsChanged.Size || DropsUnknownStores)
     return;
   const unsigned Bits = 8 * I.First.Size;
   const uint64_t All = maskTrailingOnes<uint64_t>(Bits), Sign = uint64_t(1)
@@ -41,7 +42,8 @@ void Machine::compareRanges(const Instruction &I, uint64_t A, uint64_t B,
   const uint64_t FreeA = UnknownBits(LabelsOfA), FreeB = UnknownBits(LabelsOfB),
                  MinA = A & ~FreeA & All, MaxA = (A | FreeA) & All,
                  MinB = B & ~FreeB & All, MaxB = (B | FreeB) & All;
-  if ((MinA < MaxB) != (MaxA < MinB))
+  // Other ranges would decide the first million iterations of a copying loop.
+  if ((FreeA && MinA) || (FreeB && MinB) || (MinA < MaxB) != (MaxA < MinB))
     return;
   S.Registers.label({reg::Flags, 1}, Known);
   // A small range of differences changes its sign at most once.
@@ -50,8 +52,7 @@ void Machine::compareRanges(const Instruction &I, uint64_t A, uint64_t B,
     return;
   S.Registers.label(FlagsRegister, Known);
   if (const uint64_t Free = FreeA | FreeB;
-      S.Frames.empty() && !(FreeA && FreeB) && (FreeA ? MaxA : MaxB) == Free &&
-      isMask_64(Free))
+      S.Frames.empty() && !(FreeA && FreeB) && isMask_64(Free))
     OutOfRange = {FreeA ? MinB : MinA, Log2_64(Free) + 1};
 }
 
