@@ -10,15 +10,18 @@ using namespace clang;
 
 namespace transver::modular {
 
+bool maySkipOperand(const CallExpr &Call, const ASTContext &Context) {
+  return Call.getBuiltinCallee() == Builtin::BI__builtin_fpclassify &&
+         llvm::any_of(llvm::drop_end(Call.arguments()),
+                      [&](const Expr *A) { return runsCode(*A, Context); });
+}
+
 Value Lowering::lowerCall(const CallExpr &E) {
   const FunctionDecl *Named = E.getDirectCallee();
   if (E.isUnevaluatedBuiltinCall(Context) ||
       (Named && Named->getBuiltinID() == Builtin::BI__builtin_assume))
     return any(scalarOf(E.getType()));
-  // Clang evaluates only the operand that it selects.
-  if (E.getBuiltinCallee() == Builtin::BI__builtin_fpclassify &&
-      llvm::any_of(llvm::drop_end(E.arguments()),
-                   [&](const Expr *A) { return runsCode(*A, Context); }))
+  if (maySkipOperand(E, Context))
     giveUp(E);
   SmallVector<const Expr *> Operands(E.arguments());
   if (!Named)

@@ -1,6 +1,7 @@
 //===- Module.cpp - The entry point of the module -------------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
+#include "analysis/effects/OrderDependence.h"
 #include "automaton/DiagnosticSink.h"
 #include "passes/entry/Entry.h"
 #include "passes/modular/Candidates.h"
@@ -9,6 +10,7 @@
 #include "passes/modular/Search.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
+#include "support/ast/Visitor.h"
 #include "weave/unit/OtherUnits.h"
 
 using namespace clang;
@@ -202,6 +204,16 @@ bool reportOpenCycles(const Program &P, bool Warns) {
   return IsComplete;
 }
 
+/// That induction sees only the calls in the text, and evaluates each operand in one order.
+bool suitsWholeProgramInduction(ASTContext &Context) {
+  UnitCFAs Unit(Context);
+  return !hasHiddenCalls(Context) && !findOrderDependence(Unit) &&
+         !anyInUserCode(Context, [&](const Stmt *S) {
+           const auto *Call = dyn_cast<CallExpr>(S);
+           return Call && maySkipOperand(*Call, Context);
+         });
+}
+
 } // namespace
 } // namespace modular
 
@@ -220,20 +232,22 @@ extern "C" bool transverRunModule(Job &J) {
                   didYouMean(Nearest));
   const bool IsClosed = Entry && Entry->isMain() && Opts.ProvedLines.empty() &&
                         !hasOtherUnits(Context);
-  // The induction over the whole program does not follow hidden calls.
-  const bool MayBeWhole =
-      (IsClosed || (Entry && !J.Models.Directory.empty())) &&
-      Opts.Clauses == ClauseDialect::None && !hasHiddenCalls(Context);
+  const auto MayBeWhole = [&] {
+    return (IsClosed || (Entry && !J.Models.Directory.empty())) &&
+           Opts.Clauses == ClauseDialect::None &&
+           suitsWholeProgramInduction(Context);
+  };
   // There, the user's options may speak of arrays and of earlier iterations.
-  if (MayBeWhole && !Opts.Candidates.empty() &&
-      (IsClosed || llvm::any_of(Opts.Candidates, [](StringRef C) {
-         return C.contains("AnyPrev");
-       })))
+  if (!Opts.Candidates.empty() &&
+      (IsClosed ||
+       llvm::any_of(Opts.Candidates,
+                    [](StringRef C) { return C.contains("AnyPrev"); })) &&
+      MayBeWhole())
     return true;
   Program P(Context);
   if (Context.getTypeSize(Context.IntTy) != 32 || Context.getCharWidth() != 8 ||
       (P.Pointer.Bits != 32 && P.Pointer.Bits != 64))
-    return MayBeWhole ||
+    return MayBeWhole() ||
            J.fail("loop abstraction needs a target with 32 or 64 bits");
   if (Named.empty() && !IsClosed)
     Entry = nullptr;
@@ -244,7 +258,7 @@ extern "C" bool transverRunModule(Job &J) {
     advise(Context.getDiagnostics(), DiagnosticsEngine::Warning, {},
            "transver: the search for clauses has failed: " +
                toString(std::move(E)));
-  if (IsClosed && MayBeWhole && !reportOpenCycles(P, /*Warns=*/false) &&
+  if (IsClosed && !reportOpenCycles(P, /*Warns=*/false) && MayBeWhole() &&
       J.searchWholeProgram())
     return true;
   reportOpenCycles(P, Warns);

@@ -62,6 +62,10 @@ private:
 /// Returns true if \p E has a side effect, or may run a loop or even a pure function.
 bool runsCode(const clang::Expr &E, const clang::ASTContext &Context);
 
+/// Returns true if \p Call is a builtin that runs the code of only the operand it selects.
+bool maySkipOperand(const clang::CallExpr &Call,
+                    const clang::ASTContext &Context);
+
 /// Returns true if a call of \p Definition may run that of another unit instead.
 bool isInlineOnly(const clang::FunctionDecl &Definition);
 
