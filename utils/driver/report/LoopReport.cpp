@@ -14,6 +14,12 @@ namespace transver {
 /// How many loops and steps fit a screen.
 constexpr size_t MaxLoops = 10, MaxLoopsWithPath = 3, MaxSteps = 4;
 
+/// Returns true if \p L is listed as a possible hang. A conditional loop is if input may break its condition.
+static bool isSuspect(const LoopResult &L) {
+  return L.Is == LoopResult::Unknown ||
+         (L.Is == LoopResult::HoldsIf && L.Suspicion);
+}
+
 std::vector<ListedLoop> rankLoops(ArrayRef<TargetResult> All) {
   std::vector<ListedLoop> Loops;
   for (const TargetResult &F : All)
@@ -21,11 +27,14 @@ std::vector<ListedLoop> rankLoops(ArrayRef<TargetResult> All) {
       for (const LoopResult &L : *F.Loops)
         Loops.push_back({&F, &L});
   const auto Order = [](const LoopResult &L) {
-    return std::tuple(L.Is, -int(L.Suspicion), StringRef(L.Where.File),
-                      L.Where.Line, L.Where.Column);
+    return std::tuple(isSuspect(L) ? LoopResult::Unknown : L.Is,
+                      -int(L.Suspicion), StringRef(L.Where.File), L.Where.Line,
+                      L.Where.Column);
   };
+  // Of the copies of a loop, the worst result stays.
   llvm::sort(Loops, [&](ListedLoop A, ListedLoop B) {
-    return Order(*A.Loop) < Order(*B.Loop);
+    return std::pair(A.Loop->Is, Order(*A.Loop)) <
+           std::pair(B.Loop->Is, Order(*B.Loop));
   });
   std::set<std::tuple<std::string, unsigned, unsigned, bool>> Seen;
   erase_if(Loops, [&](ListedLoop Each) {
@@ -33,6 +42,9 @@ std::vector<ListedLoop> rankLoops(ArrayRef<TargetResult> All) {
     return !Seen.insert({realPath(At.File), At.Line, At.Column,
                          Each.Loop->IsRecursion})
                 .second;
+  });
+  llvm::sort(Loops, [&](ListedLoop A, ListedLoop B) {
+    return Order(*A.Loop) < Order(*B.Loop);
   });
   return Loops;
 }
@@ -53,7 +65,7 @@ std::string describeLoop(const LoopResult &L) {
   if (!L.isRanked())
     return Subject + (L.Is == LoopResult::Violated ? " does" : " may") +
            " not end: " + L.Where.Text;
-  return Subject + " ends" +
+  return Subject + (isSuspect(L) ? " ends only" : " ends") +
          (L.Assumes.empty() ? "" : " if " + join(L.Assumes, ", and ")) +
          (!L.Ranking.empty()  ? "; ranking function: " + L.Ranking
           : L.Assumes.empty() ? " within three iterations"
@@ -111,18 +123,18 @@ static void printPath(ArrayRef<LoopNote> Path, size_t Limit) {
 
 void printLoops(ArrayRef<ListedLoop> Loops, bool IsComplete) {
   const OutputScope Printing;
-  size_t Unknown = 0;
+  size_t Suspects = 0;
   for (const auto &[Function, L] : Loops) {
     for (const LoopNote &Each : L->Warnings)
       printDiagnostic(Each, "warning", Each.Text);
-    if (L->Is != LoopResult::Unknown) {
+    if (!isSuspect(*L)) {
       if (IsComplete)
         printDiagnostic(L->Where, "remark", describeLoop(*L));
-    } else if (IsComplete || ++Unknown <= MaxLoops) {
+    } else if (IsComplete || ++Suspects <= MaxLoops) {
       printDiagnostic(L->Where, "warning", describeLoop(*L));
-      printPath(L->Path, IsComplete                    ? SIZE_MAX
-                         : Unknown <= MaxLoopsWithPath ? MaxSteps
-                                                       : 0);
+      printPath(L->Path, IsComplete                     ? SIZE_MAX
+                         : Suspects <= MaxLoopsWithPath ? MaxSteps
+                                                        : 0);
     }
   }
 }
@@ -151,7 +163,8 @@ json::Object asJSON(const LoopResult &L) {
     O["ranking"] = utf8(L.Ranking);
     O["confirmed"] = L.Second == LoopResult::Confirmed;
     O["assumptions"] = textArray(L.Assumes);
-  } else {
+  }
+  if (!L.isRanked() || isSuspect(L)) {
     O["suspicion"] = L.Suspicion;
     O["path"] = json::Array(map_range(L.Path, [](const LoopNote &Step) {
       return json::Value(asJSON(Step, Step.Text));
@@ -171,7 +184,7 @@ json::Object asRow(const ListedLoop &Listed) {
     Row["conditional"] = true;
   Row["function"] = utf8(Listed.Function->Name);
   Row["what"] = utf8(describeLoop(L));
-  if (L.Is == LoopResult::Unknown) {
+  if (isSuspect(L)) {
     Row["obstacle"] = json::Object(Site);
     Row["details"] = json::Array(map_range(L.Path, [](const LoopNote &Step) {
       return utf8("line " + utostr(Step.Line) + ": " + Step.Text);

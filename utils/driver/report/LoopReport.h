@@ -25,7 +25,7 @@ std::string describeLoop(const LoopResult &L);
 /// Returns the line with the number of loops for each outcome.
 std::string countLoops(llvm::ArrayRef<ListedLoop> Loops);
 
-/// Prints the first few unknown \p Loops, or with \p IsComplete all loops, and the
+/// Prints the first few \p Loops that may hang, or with \p IsComplete all loops, and the
 /// warnings about annotations.
 void printLoops(llvm::ArrayRef<ListedLoop> Loops, bool IsComplete);
 /// Prints the unknown loop \p L, which was proved in the commit \p Base.

@@ -10,7 +10,7 @@ namespace transver::loops {
 
 namespace {
 
-/// LoopResult::Suspicion for each kind of explanation.
+/// How much each kind of explanation resembles a real hang. rateLoops() scales it.
 enum Suspicion : unsigned {
   WideOverflow = 10,
   Undecided = 15,
@@ -21,24 +21,12 @@ enum Suspicion : unsigned {
   StuckPath = 50,
   NarrowOverflow = 60,
   ZeroStep = 70,
-  Doubtful = 22, ///< Subtracted if the iteration is unlikely to repeat.
-  OnStream = 15,
-  NoCondition = 8, ///< See rateSurroundings().
+  Doubtful = 22,   ///< Subtracted if the iteration is unlikely to repeat.
+  FixedPoint = 12, ///< Added if the iteration changes none of the variables.
   OnInput = 25 ///< Added if the iteration depends on the contents of a buffer.
 };
 
 std::string quote(const std::string &Text) { return "`" + Text + "`"; }
-
-/// Returns the block that tests the condition of \p L. Returns null for `for (;;)` and for a `goto`.
-const BasicBlock *findCondition(const Loop &L) {
-  const auto At = find_if(L.blocks(), [&](const BasicBlock *B) {
-    return L.isLoopExiting(B) &&
-           any_of(successors(B), [](const BasicBlock *To) {
-             return To->getName().contains(".body");
-           });
-  });
-  return At == L.block_end() ? nullptr : *At;
-}
 
 class Explainer {
 public:
@@ -64,6 +52,7 @@ public:
       if (Result.Suspicion >= StuckPath &&
           (!IsFixedPoint || dependsOnCallee(onPath(Step))))
         Result.Suspicion -= Doubtful;
+      Result.Suspicion += FixedPoint * IsFixedPoint;
     } else if (isPossible({negate(equal(V->Next, add(V->Head, Step)))})) {
       const bool Falls = Z.valueOf(Step) < 0;
       report(Name +
@@ -74,7 +63,7 @@ public:
                   : Falls && !V->Type.IsSigned ? " below zero"
                                                : ""),
              V->Type.Bits < 32
-                 ? NarrowOverflow + OnInput
+                 ? NarrowOverflow
                  : (Falls && !V->Type.IsSigned ? Underflow : WideOverflow) +
                        OnInput * readsBuffer(onPath(Step)));
     } else if (isPossible({})) {
@@ -294,37 +283,20 @@ private:
 
 } // namespace
 
-unsigned rateSurroundings(Program &P, Effects &Writes, const Cycle &C) {
-  constexpr size_t MaxBlocks = 4096;
-  SetVector<const BasicBlock *> Blocks;
-  if (C.L)
-    Blocks.set_union(C.L->getBlocks());
-  else
-    Blocks.set_union(P.graphOf(*C.F).Order);
-  bool Reads = false;
-  for (size_t N = 0; N < std::min(Blocks.size(), MaxBlocks); ++N)
-    for (const Instruction &I : *Blocks[N]) {
-      const auto *Call = dyn_cast<CallBase>(&I);
-      if (!Call)
-        continue;
-      const Function *Callee = P.targetOf(*Call);
-      if (!Callee)
-        Reads |= StringRef(P.spell(*Call->getCalledOperand()).Text)
-                     .contains_insensitive("read");
-      else if (Callee->isDeclaration())
-        Reads |= Writes.of(I).Input == InputUse::Consumes;
-      else if (!Blocks.count(&Callee->front()) &&
-               !P.Units.neverReturns(*Callee))
-        Blocks.set_union(P.graphOf(*Callee).Order);
-    }
-  return OnStream * Reads + NoCondition * (C.L && !findCondition(*C.L)) +
-         Log2_64(std::min(Blocks.size(), MaxBlocks));
+const BasicBlock *findCondition(const Loop &L) {
+  const auto At = find_if(L.blocks(), [&](const BasicBlock *B) {
+    return L.isLoopExiting(B) &&
+           any_of(successors(B), [](const BasicBlock *To) {
+             return To->getName().contains(".body");
+           });
+  });
+  return At == L.block_end() ? nullptr : *At;
 }
 
 void explainTooLarge(LoopResult &Result) {
   if (Result.Where.Text.empty())
     std::tie(Result.Where.Text, Result.Suspicion) =
-        std::pair("it is too complex for the solver", NoVariable);
+        std::pair("it is too complex for the solver", HiddenChange);
 }
 
 void explainFailure(Slice &S, Solver &Z, ArrayRef<Ref> Remaining,

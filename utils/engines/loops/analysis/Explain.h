@@ -22,9 +22,8 @@ void explainFailure(Slice &S, Solver &Z, llvm::ArrayRef<Ref> Remaining,
 /// Likewise for a slice that is too large for the solver.
 void explainTooLarge(LoopResult &Result);
 
-/// Returns what to add to LoopResult::Suspicion, whatever the explanation. Hangs are more likely where
-/// input is read, where a loop has no condition of its own, and where much code must make the progress.
-unsigned rateSurroundings(Program &P, Effects &Writes, const Cycle &C);
+/// Returns the block that tests the condition of \p L. Returns null for `for (;;)` and for a `goto`.
+const llvm::BasicBlock *findCondition(const llvm::Loop &L);
 
 } // namespace transver::loops
 

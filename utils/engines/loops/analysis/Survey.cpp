@@ -6,6 +6,7 @@
 #include "driver/support/Files.h"
 #include "engines/loops/analysis/Cycles.h"
 #include "engines/loops/analysis/KnownCalls.h"
+#include "engines/loops/analysis/Suspicion.h"
 #include "engines/loops/analysis/Termination.h"
 #include "llvm/Bitcode/BitcodeWriter.h"
 #include "llvm/IR/InlineAsm.h"
@@ -52,6 +53,8 @@ public:
 
   /// \p Key identifies the project's code.
   void prove(const CacheKey &Key, const std::string &Scratch);
+  /// Completes LoopResult::Suspicion, unless an earlier request has.
+  void rate();
   std::vector<FunctionTermination> conclude();
   /// Proves the loops again, and writes the instrumented units (Audit.h).
   Error writeAudit();
@@ -175,6 +178,15 @@ void Survey::prove(const CacheKey &Key, const std::string &Scratch) {
                                      : "the analysis has failed";
     Waiting.push_front(Rest.drop_front());
   }
+}
+
+void Survey::rate() {
+  std::vector<LoopQuestion *> Loops;
+  for (const Function *F : Wanted)
+    for (LoopQuestion &Q : Questions[F])
+      if (!Settled.count(&Q))
+        Loops.push_back(&Q);
+  rateLoops(P, Writes, Loops);
 }
 
 Error Survey::writeAudit() {
@@ -332,6 +344,7 @@ surveyLoops(const LoopRequest &Request, const std::string &Scratch) {
   }
   Survey All(Request, Units, End);
   All.prove(Key, Scratch);
+  All.rate();
   std::vector<FunctionTermination> Answers = All.conclude();
   if (!Request.AuditDir.empty())
     if (Error Failure = All.writeAudit())

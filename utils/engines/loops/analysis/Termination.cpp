@@ -441,9 +441,9 @@ std::string LoopProver::findWrapAround(const Cycle &C) {
 void LoopProver::prove(const Cycle &C, LoopResult &Result) {
   if (Result.Second != LoopResult::Summarized)
     search(C, Result);
-  if (!Result.isRanked()) {
-    Result.Suspicion += rateSurroundings(P, Writes, C);
-  } else if (std::string Condition = findWrapAround(C); !Condition.empty()) {
+  if (!Result.isRanked())
+    return;
+  if (std::string Condition = findWrapAround(C); !Condition.empty()) {
     Result.Is = LoopResult::HoldsIf;
     Result.Assumes.push_back(std::move(Condition));
   }
@@ -473,9 +473,11 @@ void LoopProver::search(const Cycle &C, LoopResult &Result) {
     if (attemptAndMinimize(C, *S, Result, /*Explains=*/true))
       return;
     // The reason may be left from the attempt that did not enter the callees.
-    if (Reach == Scope::Callees && WasOutOfWork)
+    if (Reach == Scope::Callees && WasOutOfWork) {
       Result.Where.Text +=
           "; with all its callees, the loop is too complex for the solver";
+      Result.Suspicion /= 2;
+    }
     const bool IsLast = WasOutOfWork || !S->DependsOnCallees;
     if ((Reach == Scope::Context && S->DependsOnCaller && !Within.IsSparse &&
          proveForEachCaller(C, Within, Result)) ||
