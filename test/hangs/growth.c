@@ -106,7 +106,7 @@ CASE(passed_bound) {
 }
 CASE(walks_to_the_end) {
   struct node first = {0};
-  STUCK { // warning
+  STUCK { // error
     struct node *n = &first;
     while (n->next)
       n = n->next;

@@ -39,3 +39,28 @@ long odd(long n) { return n ? even(n - 1) : 0; } OPAQUE long even(long n) { retu
 static void *start(void *unused) { return (void *)worker(1); }
 CASE(thread) RUNS((pthread_create(&(pthread_t){0}, 0, start, 0), pause()))
 long worker(int n) { return keep(worker(n)); } // error: infinite recursion
+
+// Each level has its own copy of the name, and reads a file.
+long load(const char *), find_end(int *);
+CASE(fresh_allocations) RUNS(load("/dev/null"))
+long load(const char *name) {
+  char *copy = strdup(name);
+  FILE *file = fopen(copy, "r");
+  return file && getc(file) == EOF && !fclose(file) ? keep(load(copy)) : 0; // error: infinite recursion
+}
+
+long count_down(const long *);
+CASE(finite_in_fresh_allocations) RUNS(count_down(&(long){1e9}))
+long count_down(const long *outer) {
+  long *left = malloc(sizeof *left);
+  return (*left = *outer - 1) ? keep(count_down(left)) : 0; // error: TransVer: stack-overflow
+}
+
+CASE(tail_call_after_loop) { keep(find_end(&zero)); } __attribute__((noinline))
+long find_end(int *at) {
+  while (packet[*at])
+    ++*at;
+  if (*at >= 60)
+    return 0;
+  return find_end(at); // error: infinite recursion
+}

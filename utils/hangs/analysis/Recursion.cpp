@@ -143,6 +143,11 @@ bool recursesForever(Machine &M, const ActiveCall &Before, const ActiveCall &A,
       M.Budget -= New->Size / 16;
     }
     fold(M, S, Parts);
+    // The dead part of the stack has not moved, so a join would mix its pointers.
+    for (auto &[Number, Own] : S.Pages)
+      if (const uint64_t At = Number * PageSize;
+          !Newer.empty() && M.Mem.Stack.contains(At) && At < Top)
+        Own->label({0, uint16_t(std::min(PageSize, Top - At))}, Unknown);
     for (const Block *New : Newer)
       M.Mem.release(S, *New);
     S.Frames.clear();

@@ -223,7 +223,8 @@ Event Kernel::describeFile(Value To) {
   struct stat Status;
   if (!F || To.L || fstat(F->Own, &Status))
     return Event::Waits;
-  if (M.isFrozen())
+  if (M.isFrozen() ||
+      (M.Target.IsCall && (F->K == OpenFile::Null || inputFile())))
     return store(To, &Status, sizeof Status) ? finish({}) : Event::Waits;
   if ((!inputFile() && !(F->Read && F->Read->IsLasting && !F->Read->Result)) ||
       M.fill(To, {0, Unknown}, {sizeof Status}) != Event::None)
@@ -231,9 +232,6 @@ Event Kernel::describeFile(Value To) {
   // A program may wait for any other attribute to change.
   M.poke(To.Bits + offsetof(struct stat, st_mode), 4, {Status.st_mode});
   M.poke(To.Bits + offsetof(struct stat, st_size), 8, {F->Size});
-  if (M.Target.IsCall) // For the buffer of a new stream.
-    M.poke(To.Bits + offsetof(struct stat, st_blksize), 8,
-           {uint64_t(Status.st_blksize)});
   return finish({});
 }
 

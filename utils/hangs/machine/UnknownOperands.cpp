@@ -36,14 +36,17 @@ void Machine::compareRanges(const Instruction &I, uint64_t A, uint64_t B,
   const unsigned Bits = 8 * I.First.Size;
   const uint64_t All = maskTrailingOnes<uint64_t>(Bits), Sign = uint64_t(1)
                                                                 << (Bits - 1);
-  const auto UnknownBits = [](uint64_t Labels) {
-    return (Labels >> 7 & repeat(Label(1))) * 0xff;
+  // Finer ranges would decide the first million iterations of a copying loop.
+  const auto FreeBits = [&](uint64_t V, uint64_t Labels) -> uint64_t {
+    for (const uint64_t Narrow : {0xffu, 0xffffu, 0xffffffffu})
+      if (Labels && ((V | Labels) & All) <= Narrow)
+        return Narrow & All;
+    return Labels ? All : 0;
   };
-  const uint64_t FreeA = UnknownBits(LabelsOfA), FreeB = UnknownBits(LabelsOfB),
+  const uint64_t FreeA = FreeBits(A, LabelsOfA), FreeB = FreeBits(B, LabelsOfB),
                  MinA = A & ~FreeA & All, MaxA = (A | FreeA) & All,
                  MinB = B & ~FreeB & All, MaxB = (B | FreeB) & All;
-  // Other ranges would decide the first million iterations of a copying loop.
-  if ((FreeA && MinA) || (FreeB && MinB) || (MinA < MaxB) != (MaxA < MinB))
+  if ((MinA < MaxB) != (MaxA < MinB))
     return;
   S.Registers.label({reg::Flags, 1}, Known);
   // A small range of differences changes its sign at most once.
@@ -52,7 +55,7 @@ void Machine::compareRanges(const Instruction &I, uint64_t A, uint64_t B,
     return;
   S.Registers.label(FlagsRegister, Known);
   if (const uint64_t Free = FreeA | FreeB;
-      S.Frames.empty() && !(FreeA && FreeB) && isMask_64(Free))
+      S.Frames.empty() && !(FreeA && FreeB))
     OutOfRange = {FreeA ? MinB : MinA, Log2_64(Free) + 1};
 }
 
