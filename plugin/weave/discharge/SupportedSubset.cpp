@@ -274,6 +274,11 @@ private:
         Call->getBuiltinCallee() != Builtin::BI__builtin_constant_p &&
         llvm::any_of(Call->arguments(), HasEffect))
       return "a side effect in an argument that is not evaluated";
+    // Only the result for the class of the last argument is evaluated.
+    if (const auto *Call = dyn_cast<CallExpr>(&E);
+        Call && Call->getBuiltinCallee() == Builtin::BI__builtin_fpclassify &&
+        llvm::any_of(llvm::drop_end(Call->arguments()), HasEffect))
+      return "a side effect in an argument that may not be evaluated";
     return nullptr;
   }
 
