@@ -6,6 +6,7 @@
 #include "harness/api/Overrides.h"
 #include "harness/api/StepBuilder.h"
 #include "shared/LibraryTable.h"
+#include "shared/Wildcards.h"
 #include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
@@ -16,6 +17,25 @@ namespace {
 
 /// The limits of runtime/fuzz/harness/harness-api.h and harness-input.h.
 constexpr int MaxObjectArguments = 4, MaxFields = 24;
+
+/// A format with the function's name, and a call that fills `ends`.
+constexpr char ClosedChannel[] = R"(
+#include <sys/socket.h>
+#include <unistd.h>
+/* Replaces FILE by a channel on which a peer has sent the start of the file, and has hung up. */
+static int {0}(int file) {{
+  char data[4096];
+  int ends[2];
+  const long size = read(file, data, sizeof data);
+  if (size < 0 || {1})
+    return file;
+  if (write(ends[1], data, size) == size)
+    dup2(ends[0], file);
+  close(ends[0]);
+  close(ends[1]);
+  return file;
+}
+)";
 
 /// Returns the value of Harness::Interceptors.
 std::string defineInterceptors(const Interface &Library) {
@@ -129,11 +149,40 @@ private:
     }
     if (H.Headers.empty())
       H.Declarations.push_back(F.Prototype + ";");
+    for (Convention &C : Call.Parameters)
+      if (C.R == Role::Descriptor)
+        C.Text = defineChannelFor(F);
     H.Steps.push_back(StepBuilder(F, Call, API, H).buildCall());
     for (const Convention &C : Call.Parameters)
       if (C.has("TV_DESTROYED"))
         considerDestructor(F, C);
     return Error::success();
+  }
+
+  /// A file is always ready and is no socket. Returns the function that makes
+  /// the descriptors of \p F something else, if it needs that.
+  std::string defineChannelFor(const Function &F) {
+    const auto Callees = Graph.reachableFrom(F.Name);
+    const auto Calls = [&](StringRef Patterns) {
+      return any_of(Callees.keys(), [&](StringRef Name) {
+        return !Graph.isDefined(Name) && matchesAny(Name, Patterns);
+      });
+    };
+    const auto Define = [&](const char *Name, const char *Creation) {
+      H.Callbacks[Name] = formatv(ClosedChannel, Name, Creation);
+      return Name;
+    };
+    if (Calls("lseek* fstat* mmap* pread* fdopen"))
+      return "";
+    if (Calls("recv recvfrom recvmsg"))
+      return Define("hung_up_socket",
+                    "socketpair(AF_UNIX, SOCK_STREAM, 0, ends)");
+    // A function that waits to write must not get the end for reading.
+    if (Calls("poll ppoll epoll_wait epoll_pwait") &&
+        !Calls("write writev send*") &&
+        (Calls("read readv") || mentions(F.Name, "read readable input")))
+      return Define("hung_up_pipe", "pipe(ends)");
+    return "";
   }
 
   std::string skipReason(const Function &F, const CallConvention &Call) const {

@@ -341,9 +341,9 @@ std::string StepBuilder::drawArgument(const Convention &C) {
     return draw(Draw::Kind::Stream, V.Name, "FILE *@",
                 "tv_stream(" + flagsOf(C) + ")", 'd');
   case Role::Descriptor:
-    return "fileno(" +
+    return (C.Text.empty() ? "fileno(" : C.Text + "(fileno(") +
            draw(Draw::Kind::Stream, V.Name, "FILE *@", "tv_stream(0)", 'd') +
-           ")";
+           (C.Text.empty() ? ")" : "))");
   case Role::Path:
     return draw(Draw::Kind::Path, V.Name, "char *@", "tv_path()", 'd');
   case Role::Callback:
