@@ -286,11 +286,18 @@ void BugSearch::fuzzOtherBuilds(const InstrumentedProgram &All) {
       HasWork |= !Target.IsExhausted;
       HasFailed |= fuzz(Target, elapsed() / 10);
     };
-    // By decreasing chance of finding what the light build misses.
+    // By decreasing chance of finding what the light build misses. A timeout
+    // there, which may come at any time, makes a hang the most likely.
+    bool HasSoughtHangs = false;
+    const auto SeekHangs = [&] {
+      if (HasTimeouts && !std::exchange(HasSoughtHangs, true))
+        GiveTurn({Termination});
+    };
+    SeekHangs();
     GiveTurn({Uninitialized});
-    if (HasTimeouts)
-      GiveTurn({Termination});
+    SeekHangs();
     GiveTurn({});
+    SeekHangs();
     // Leave this core to the provers for a while.
     if (!HasFailed)
       systemClock().sleep(0.4 * elapsed(), IsLightExhausted);
