@@ -9,6 +9,7 @@
 #include <sys/epoll.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/signalfd.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -147,4 +148,38 @@ CASE(keeps_edge_and_error) {
   struct pollfd p[] = {{idle, POLLIN}, {peer, 0}};
   for (long count = 0; poll(p, 2, 0) >= 0 && (++count < 1000000000 && clock() < CLOCKS_PER_SEC););
   if (epoll_wait(poller, &event, 1, 0) != 1 || read(peer, &byte, 1) != -1 || errno != ECONNRESET) abort();
+}
+CASE(timeout_runs_down) {
+  const int peer = local_socket();
+  fd_set set = {0};
+  for (struct timeval time = {0, 1000}; FD_SET(peer, &set), !select(peer + 1, &set, 0, 0, &time);); // warning: select\(\) has a timeout of zero
+}
+CASE(unread_signal) {
+  sigset_t all;
+  sigfillset(&all), sigdelset(&all, SIGXCPU), sigprocmask(SIG_BLOCK, &all, 0), raise(SIGUSR1);
+  struct pollfd p = {signalfd(-1, &all, 0), POLLIN};
+  while (poll(&p, 1, -1) > 0); // warning: signalfd
+}
+CASE(heartbeat) {
+  while (!zero) printf("alive at %ld\n", (long)time(0)), usleep(50000); // warning: unless the process is killed
+}
+CASE(endless_sleep) {
+  if (fork()) wait(0);
+  else for (alarm(2); !zero;) usleep(50000);
+}
+static int status = -1;
+static void reap(int number) { wait(&status); }
+CASE(handler_gets_status) {
+  if (signal(SIGCHLD, reap), !fork()) usleep(1500000), _exit(0);
+  while (status == -1) usleep(50000);
+}
+static void *compute(void *unused) {
+  while (clock() < 2 * CLOCKS_PER_SEC);
+  return stop = 1, unused;
+}
+CASE(close_takes_effect) {
+  for (pthread_create(&(pthread_t){0}, 0, compute, 0); !stop; close(ends[0])) {
+    keep(pipe2(ends, O_NONBLOCK)), usleep(100), close(ends[1]);
+    if (read(ends[0], &byte, 1)) abort();
+  }
 }

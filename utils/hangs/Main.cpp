@@ -62,7 +62,6 @@ int main(int Count, char **Arguments) {
     return EXIT_FAILURE;
   }
   // Leave no traces, and ignore the signals that are meant for the program.
-  Descriptors Files(Request, Input);
   const rlimit NoCore = {0, 0};
   setrlimit(RLIMIT_CORE, &NoCore);
   sigset_t Blocked;
@@ -71,13 +70,13 @@ int main(int Count, char **Arguments) {
   sigprocmask(SIG_SETMASK, &Blocked, nullptr);
 
   Process P(Request, Input);
-  Machine M(P, Files);
+  Machine M(P);
   static HangReply Reply;
   const Description D = answer(M, Reply);
   D.Location.copy(Reply.Location, sizeof Reply.Location - 1);
   D.Message.copy(Reply.Message, sizeof Reply.Message - 1);
   D.Details.copy(Reply.Details, sizeof Reply.Details - 1);
-  const HangQuery End = {};
+  const HangQuery End = {HangReplies, 0, {}};
   _Exit(write(Request.Output, &End, sizeof End) != sizeof End ||
         write(Request.Output, &Reply, sizeof Reply) != sizeof Reply);
 }

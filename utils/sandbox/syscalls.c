@@ -98,7 +98,7 @@ int filter_syscalls(int abi) {
    * could send to any address. */
   if (seccomp_arch_native() != SCMP_ARCH_X86) {
     add_if(SCMP_ACT_ALLOW, "socketpair", 1, ~(SOCK_CLOEXEC | SOCK_NONBLOCK), SOCK_STREAM);
-    add(SCMP_ACT_ALLOW, "sendto sendmsg recvfrom recvmsg shutdown shmdt");
+    add(SCMP_ACT_ALLOW, "sendto sendmsg recvfrom recvmsg shutdown getsockopt shmdt");
     add(SCMP_ACT_NOTIFY, "shmget shmat");
   }
   if (seccomp_arch_native() == SCMP_ARCH_X86_64)

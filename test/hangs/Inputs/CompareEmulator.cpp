@@ -96,8 +96,7 @@ int main(int Count, char **Arguments) {
     Request.Memory = open("mem", O_RDONLY);
     Request.Maps = open("maps", O_RDONLY);
     Process P(Request, /*Input=*/-1);
-    Descriptors Files(Request, /*Input=*/-1);
-    Machine M(P, Files);
+    Machine M(P);
     Agrees &= compare(M, Arguments[I], F);
   }
   return !Agrees;

@@ -9,6 +9,7 @@ import re
 import resource
 import subprocess
 import sys
+import threading
 
 source, program, *selected = sys.argv[1:]
 cases = {}
@@ -24,12 +25,15 @@ for name in selected or cases:
     run = subprocess.Popen([program, name], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,
                            text=True, errors="replace")
     report = ""
+    limit = threading.Timer(120, run.kill)  # A failing case may sleep.
+    limit.start()
     for line in run.stderr:
         report += line
         if "The program continues" in line and "WARNING" in (cases[name] or "WARNING"):
             run.kill()
             break
     status = run.wait()
+    limit.cancel()
     expected = cases[name]
     if not (re.search(expected, report) and ("SUMMARY" in report) == ("ERROR" in expected) if expected
             else status == 0 and not report):

@@ -16,6 +16,8 @@ namespace {
 /// The additional budget for a loop in which no progress is seen.
 constexpr int64_t StuckBudget = 3000000;
 
+constexpr const char *Killed = "the process is killed";
+
 class LoopExaminer {
 public:
   LoopExaminer(Machine &M, const State &Start, int64_t Budget)
@@ -239,8 +241,9 @@ static LoopResult examineAlone(Machine &M, const State &Start, int64_t Budget) {
   LoopResult Result = Attempt->Result;
   if (Handlers.EndsAtTimeout)
     Result.Verdict = HangWaiting;
-  if (Result.Verdict == HangInfinite && M.kernel().Seen.Sleeps &&
-      M.Others.HasHandlers) {
+  // A loop that tests the result of its sleep is meant to end by that.
+  const auto Seen = M.kernel().Seen;
+  if (Result.Verdict == HangInfinite && Seen.Sleeps) {
     const SaveAndRestore<bool> Interrupted(M.kernel().Interrupts, true);
     M.Budget = StuckBudget;
     if (!repeatsForever(M, Attempt->Found))
@@ -252,6 +255,10 @@ static LoopResult examineAlone(Machine &M, const State &Start, int64_t Budget) {
                                         M.kernel().usesDescriptors())
                       ? "a signal handler ends it"
                       : findIntendedEnd(M, Attempt->Found);
+  // A daemon, or a program that prints a line each second, looks like this.
+  if (Result.Unless.empty() && Seen.Sleeps && !M.P.Request.IsTest &&
+      (!M.Target.HasExit || Seen.Outputs || Handlers.EndsOnRequest))
+    Result.Unless = Killed;
   if (Result.Unless.empty())
     Result.Assumptions = listAssumptions(M);
   else
@@ -264,7 +271,8 @@ LoopResult examineLoop(Machine &M, int64_t Budget) {
   LoopResult Result = examineAlone(M, Start, Budget);
   // A loop that sleeps does no harm while there is doubt.
   if (Result.Verdict == HangNoProgress && M.kernel().Seen.Sleeps &&
-      !M.P.Request.DescribesProgress)
+      !M.P.Request.DescribesProgress &&
+      (Result.Unless != Killed || !M.Target.HasExit))
     Result.Verdict = HangWaiting;
   if (Result.Verdict != HangWaiting || M.P.Request.IsTest || M.Word != 8)
     return Result;

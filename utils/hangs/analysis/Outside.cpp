@@ -63,15 +63,19 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At) {
   const SaveAndRestore<decltype(Library::Seen)> Unseen(M.library().Seen);
   const SaveAndRestore<decltype(Kernel::Seen)> Uncalled(M.kernel().Seen);
   HandlerEffects Effects;
-  // For a verdict, an execution that alarm() kills has terminated.
+  // For a verdict, an execution that alarm() kills has terminated. A loop that
+  // sleeps may be meant to end so.
   for (const int Signal : {SIGALRM, SIGVTALRM, SIGPROF})
-    Effects.EndsAtTimeout |= M.P.Request.IsTest && M.P.hasTimer(Signal) &&
+    Effects.EndsAtTimeout |= (M.P.Request.IsTest || M.kernel().Seen.Sleeps) &&
+                             M.P.hasTimer(Signal) &&
                              !M.P.Request.Handlers[Signal];
   bool IsGrowing = true;
   const SaveAndRestore<decltype(M.OnAccess)> Observed(
       M.OnAccess, [&](uint64_t Address, size_t Size, bool IsStore) {
         // The C library's own state, such as errno, is not a means of waiting.
-        if (!IsStore || (M.next().IsSystem && !M.next().Model) ||
+        if (!IsStore ||
+            (M.next().IsSystem && !M.next().Model &&
+             M.next().K != Instruction::SystemCall) ||
             M.Mem.isEmulated(Address) ||
             AddressRange{M.state().sp() - 128, At.sp()}.contains(Address))
           return;
@@ -104,6 +108,7 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At) {
                  IsTimer = isOneOf(Signal, {SIGALRM, SIGVTALRM, SIGPROF});
       Effects.EndsAtTimeout |=
           M.P.hasTimer(Signal) && (Jumps || M.kernel().Seen.Disrupts || Exits);
+      Effects.EndsOnRequest |= Exits && IsRequest;
       Effects.MayLeave |= Jumps || (Exits && !IsRequest && !IsTimer);
       Effects.AffectsFiles |=
           M.kernel().Seen.Disrupts && (!Exits || !IsUnderstood || !IsComplete);
@@ -142,6 +147,11 @@ std::vector<StringRef> listAssumptions(Machine &M) {
   if (M.TrustsElements)
     Assumptions.push_back(
         "the elements of its growing buffers do not end the loop");
+  if (any_of(M.kernel().Seen.Calls, [](const IdleCall &Call) {
+        return Call.Result == -EMFILE || Call.Name.contains("epoll");
+      }))
+    Assumptions.push_back(
+        "no other process changes its limits or its epoll instance");
   if (M.library().Seen.Aborts)
     Assumptions.push_back("a failed assertion or abort() is no way out");
   return Assumptions;
@@ -178,9 +188,6 @@ StringRef findIntendedEnd(Machine &M, const Cycle &C) {
   if (M.Others.HasThreads &&
       (!M.Target.HasExit || mayUse(M.P, C.First.PC, Trait::Cancels)))
     return "another thread cancels it or exits";
-  // Such a loop runs until the process is killed, and costs nothing.
-  if (Seen.Sleeps && !M.Target.HasExit && !M.P.Request.IsTest)
-    return "the process is killed";
   // A loop that tests little else is meant to wait for the file, or to exhaust
   // the resource.
   const bool IsSimple = Branches.size() <= 2;
@@ -188,7 +195,7 @@ StringRef findIntendedEnd(Machine &M, const Cycle &C) {
                              M.P.hasWriter(M.Mem.FilesRead)))
     return "a file that it reads changes";
   if ((Seen.WritesPipe || IsSimple) &&
-      endsOnFailure(M, C, /*MayExit=*/Seen.Outputs))
+      endsOnFailure(M, C, /*MayExit=*/Seen.Outputs && !Seen.Sleeps))
     return Seen.Outputs ? "its output fails" : "an allocation fails";
   return "";
 }

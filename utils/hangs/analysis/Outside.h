@@ -26,6 +26,8 @@ struct HandlerEffects {
   /// Some handler calls longjmp(), or exits on a signal that does not ask the
   /// process to terminate.
   bool MayLeave = false;
+  /// Some handler exits on a signal that asks the process to terminate.
+  bool EndsOnRequest = false;
   /// Some handler returns after a system call, such as close().
   bool AffectsFiles = false;
 };

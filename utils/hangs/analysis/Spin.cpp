@@ -36,7 +36,10 @@ static unsigned weightOf(Machine &M, const IdleCall &Call) {
                ? 5
                : 3;
   case IdleCall::TimedOut:
-    return !M.isFrozen() || Call.MeansToBlock || Seen.ReadsClock ? 2 : 0;
+    return !M.isFrozen() || Call.MeansToBlock || Seen.ReadsClock ||
+                   M.kernel().ReusesTimeout
+               ? 2
+               : 0;
   }
   return 0;
 }
@@ -55,11 +58,19 @@ std::optional<LoopResult> findSpin(Machine &M, const State &Start) {
   M.library().SkipsFormatting = false;
   M.kernel().Seen = {};
   M.Budget = 2000000;
+  DenseSet<uint64_t> Assigned;
+  M.OnAccess = [&](uint64_t Address, size_t, bool IsStore) {
+    if (IsStore && (!M.next().IsSystem || M.next().Model))
+      Assigned.insert(Address);
+  };
   // The first iterations handle the timers that are due.
-  for (unsigned Iteration = 0; Iteration < Trend::MinIterations; ++Iteration)
-    if (M.run() != Event::Head)
-      return std::nullopt;
-  if (!findCause(M))
+  Event End = Event::Head;
+  for (unsigned N = 0; N < Trend::MinIterations && End == Event::Head; ++N)
+    End = M.run();
+  M.OnAccess = nullptr;
+  const uint64_t Timeout = M.kernel().Seen.Timeout;
+  M.kernel().ReusesTimeout = Timeout && !Assigned.count(Timeout);
+  if (End != Event::Head || !findCause(M))
     return std::nullopt;
   LoopResult Result;
   Result.Start = M.save();
@@ -69,7 +80,7 @@ std::optional<LoopResult> findSpin(Machine &M, const State &Start) {
   const IdleCall *Cause = findCause(M);
   // A program that means to block does not use its time for other work.
   if (!Cause || !T.Period ||
-      !(T.IsStuck || (Cause->K != IdleCall::TimedOut &&
+      !(T.IsStuck || (!T.Approaches && Cause->K != IdleCall::TimedOut &&
                       any_of(M.kernel().Seen.Calls, [](const IdleCall &Call) {
                         return Call.K == IdleCall::Ready && Call.MeansToBlock;
                       }))))

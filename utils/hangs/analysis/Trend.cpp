@@ -181,6 +181,7 @@ private:
 
   bool isStuck() {
     std::vector<std::pair<uint64_t, Motion>> Approaching;
+    bool IsIrregular = false;
     for (const auto &Entry : Sites) {
       std::vector<std::vector<Sample>> Phases(Result.Period);
       for (const Sample &X : Entry.second.Samples)
@@ -190,14 +191,14 @@ private:
         const Motion How = Samples.size() < Trend::MinIterations
                                ? Still
                                : classify(Entry.second, Samples);
-        if (How == Irregular)
-          return false;
-        if (How >= Approaches)
+        IsIrregular |= How == Irregular;
+        Result.Approaches |= How == Approaches;
+        if (How == Approaches || How == ApproachesFromAfar)
           Approaching.emplace_back(Entry.second.At->PC, How);
       }
     }
-    if (Approaching.empty())
-      return true;
+    if (IsIrregular || Approaching.empty())
+      return !IsIrregular;
     const SaveAndRestore<int64_t> OwnBudget(M.Budget, INT32_MAX);
     M.restore(C.First);
     for (; C.Heads < Result.Period; ++C.Heads)

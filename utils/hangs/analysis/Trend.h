@@ -19,6 +19,7 @@ struct Trend {
   Event End = Event::Head; ///< What has ended the observation.
   uint64_t Iterations = 0; ///< The complete ones.
   bool IsStuck = false;    ///< No progress has been seen.
+  bool Approaches = false; ///< The operands of some comparison do.
   bool Grows = false;      ///< The heap has been seen to grow.
   uint64_t Period = 0;     ///< Of the paths, in iterations, or 0.
   bool Dispatches = false; ///< The loop itself has an indirect jump.

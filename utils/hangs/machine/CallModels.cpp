@@ -22,6 +22,7 @@ enum Model : uint8_t {
   Exits,
   Aborts,
   Logs,
+  Selects,
   Time,
   GetTimeOfDay,
   ClockGetTime,
@@ -66,6 +67,7 @@ constexpr std::pair<Model, const char *> ModeledNames[] = {
     {Polls, "__tsan_atomic* __VERIFIER_nondet_*"},
     {Synchronizes, "transver_sleep transver_usleep transver_nanosleep "
                    "transver_select transver_pselect transver_poll"},
+    {Selects, "select"},
     {Logs, "syslog vsyslog __syslog_chk __vsyslog_chk"},
     {Locks, "pthread_mutex_lock"},
     {Unlocks, "pthread_mutex_unlock"},
@@ -455,6 +457,9 @@ std::optional<Event> Library::applyModel(uint8_t Kind) {
       return Event::Ends;
     Seen.Aborts = true;
     return Event::Undefined;
+  case Selects:
+    M.kernel().Seen.Timeout = argument(4).Bits;
+    break;
   case Logs:
     ++M.kernel().Seen.Outputs;
     return M.returnToCaller();

@@ -1,10 +1,10 @@
 //===- Descriptors.h - The open files of the examined process ---*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// The analyzer inherits the program's descriptors. It asks the kernel what they
-// are and whether they are ready, and derives what a call would return. It
-// never reads from a pipe, socket or device, and never waits on an epoll
-// instance, since that would take something away from the program.
+// The examined thread asks the kernel what a descriptor is and whether it is
+// ready. From that follows what a call would return. It never reads from a pipe,
+// socket or device, and never waits on an epoll instance, since that would take
+// something away from the program.
 //
 // A result is *lasting* if nobody outside of the process can change it: a pipe
 // gets no new writer, and a socket no data after its end. A FIFO with a name, or
@@ -15,8 +15,7 @@
 #ifndef TRANSVER_HANGS_MACHINE_DESCRIPTORS_H
 #define TRANSVER_HANGS_MACHINE_DESCRIPTORS_H
 
-#include "runtime/hangs/hangs.h"
-#include "llvm/ADT/DenseSet.h"
+#include "hangs/machine/Process.h"
 #include <map>
 #include <optional>
 #include <string>
@@ -32,7 +31,7 @@ struct Refusal {
 /// A descriptor on which an epoll instance waits.
 struct Interest {
   uint32_t Events = 0;
-  uint64_t Data = 0;
+  uint64_t Data = 0, Inode = 0;
   /// Whether an edge-triggered or one-shot event may be reported.
   bool IsArmed = false;
 };
@@ -49,7 +48,8 @@ struct OpenFile {
     Epoll,
     Counter, ///< An eventfd, a timerfd, or the like.
   } K = Other;
-  int Own = -1;       ///< The analyzer's descriptor for it.
+  int Number = -1;
+  bool IsOwn = false; ///< The analyzer has opened it.
   unsigned Index = 0; ///< Counts the regular files in the order of first use.
   uint64_t Position = 0, Size = 0, Inode = 0;
   int Flags = 0; ///< As F_GETFL returns them.
@@ -68,23 +68,35 @@ struct OpenFile {
 
 class Descriptors {
 public:
-  /// Must precede whatever opens a file. Redirects the standard error stream.
-  Descriptors(const HangRequest &Request, int Input);
+  explicit Descriptors(Process &P) : P(P) {}
 
   OpenFile &operator[](int Descriptor);
+  /// Makes a system call, with the number of x86-64, whose first argument is \p F.
+  int64_t call(const OpenFile &F, long Number,
+               std::initializer_list<Argument> Others);
+  /// Returns a descriptor that is not open, or -EMFILE.
+  int findFree();
+  /// Returns the descriptor that the file of an interest has now, or -1. A file
+  /// stays registered under its old number while a duplicate is open.
+  int resolve(int Descriptor, const Interest &I);
   /// Opens a regular file or /dev/null for reading. Returns null for all else.
   OpenFile *open(const std::string &Path);
   /// Returns a noun phrase, such as "a pipe without a writer".
   std::string describe(int Descriptor);
 
 private:
+  uint32_t classify(OpenFile &F);
   void examine(OpenFile &F);
   void examineSocket(OpenFile &F);
   void readInterests(OpenFile &F);
 
-  const HangRequest &Request;
-  llvm::DenseSet<int> Inherited;
-  int StandardError;
+  std::string nameOf(const OpenFile &F);
+  int socketOption(const OpenFile &F, int Name);
+  bool hasNoData(const OpenFile &F);
+  std::string describeSocket(const OpenFile &F);
+
+  Process &P;
+  std::optional<int> Free;
   unsigned RegularFiles = 0;
   std::map<int, OpenFile> Files;
   std::map<std::string, OpenFile> Opened;

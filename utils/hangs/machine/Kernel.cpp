@@ -45,16 +45,25 @@ OpenFile *Kernel::fileAt(Value Descriptor) {
   if (Descriptor.L || Opened.L)
     return nullptr;
   UsesDescriptors = true;
-  return Opened.Bits && int(Descriptor.Bits) == M.P.Request.LowestFree
+  return Opened.Bits && int(Descriptor.Bits) == M.Files.findFree()
              ? reinterpret_cast<OpenFile *>(Opened.Bits)
              : &M.Files[Descriptor.Bits];
 }
 
-/// Another thread may get a free descriptor, or register one with an instance.
-bool Kernel::mayUse(const OpenFile &F, bool IsLasting) const {
-  return M.isFrozen() ||
-         (IsLasting && !(M.Others.HasThreads &&
-                         (F.K == OpenFile::Closed || F.K == OpenFile::Epoll)));
+/// Another thread may get a free descriptor. It may register one with an epoll
+/// instance, and so may a child.
+bool Kernel::mayUse(const OpenFile &F, bool IsLasting) {
+  if (M.isFrozen() || !IsLasting)
+    return M.isFrozen();
+  if (F.K == OpenFile::Epoll)
+    return !M.Others.HasThreads && children().empty();
+  return F.K != OpenFile::Closed || !M.Others.HasThreads;
+}
+
+const std::map<int, bool> &Kernel::children() {
+  if (!Children)
+    Children = M.P.children();
+  return *Children;
 }
 
 void Kernel::note(IdleCall Call) {
@@ -147,12 +156,15 @@ Event Kernel::readFile(bool HasOffset) {
                  Count = std::min(Size.Bits, Left);
   if (From.L || (Left && (Size.L || To.L)) || int64_t(From.Bits) < 0)
     return Event::Unsupported;
-  if ((M.Budget -= Count / 4) < 0)
+  if ((M.Budget -= Count / 2) < 0)
     return Event::OutOfBudget;
   Page Data;
   for (uint64_t Done = 0; Done < Count; Done += PageSize)
     if (const ssize_t Part = std::min(PageSize, Count - Done);
-        pread(F->Own, Data.Values, Part, From.Bits + Done) != Part ||
+        M.Files.call(
+            *F, SYS_pread64,
+            {{Data.Values, size_t(Part)}, Part, int64_t(From.Bits + Done)}) !=
+            Part ||
         !M.write(To.Bits + Done, Part, Data.Values, Data.Labels))
       return Event::Unsupported;
   Seen.BytesRead += Count;
@@ -221,7 +233,7 @@ Event Kernel::writeFile(long Number) {
 Event Kernel::describeFile(Value To) {
   const OpenFile *F = fileAt(argument(0, 4));
   struct stat Status;
-  if (!F || To.L || fstat(F->Own, &Status))
+  if (!F || To.L || M.Files.call(*F, SYS_fstat, {&Status}))
     return Event::Waits;
   if (M.isFrozen() ||
       (M.Target.IsCall && (F->K == OpenFile::Null || inputFile())))
@@ -267,7 +279,7 @@ Event Kernel::openFile() {
       Opened.Bits ||
       (Flags.Bits & ~(O_CLOEXEC | O_NONBLOCK | O_NOCTTY) && !IsLog))
     return Event::Waits;
-  if (M.P.Request.LowestFree < 0)
+  if (M.Files.findFree() < 0)
     return finish(errorResult(EMFILE));
   if (IsLog)
     Path = "/dev/null";
@@ -277,7 +289,7 @@ Event Kernel::openFile() {
   if (!F)
     return Event::Waits;
   M.set({reg::OpenedFile, 8}, {reinterpret_cast<uint64_t>(F)});
-  return finish({uint64_t(M.P.Request.LowestFree)});
+  return finish({uint64_t(M.Files.findFree())});
 }
 
 Event Kernel::closeFile() {
@@ -313,8 +325,9 @@ Event Kernel::controlFile() {
       (!M.isFrozen() && F->K != OpenFile::Null))
     return Event::Waits;
   char Result[64];
-  if (ioctl(F->Own, Request.Bits, Result))
-    return finish(errorResult(errno));
+  if (const int64_t Error =
+          M.Files.call(*F, SYS_ioctl, {int64_t(Request.Bits), &Result}))
+    return finish({uint64_t(Error)});
   return store(argument(2), Result, Size) ? finish({}) : Event::Waits;
 }
 
@@ -322,10 +335,8 @@ Event Kernel::controlFile() {
 
 Event Kernel::awaitChild() {
   const Value Wanted = argument(0, 4), Options = argument(2, 4);
-  if (!Children)
-    Children = M.P.children();
   bool Exists = false, HasEnded = false;
-  for (const auto [Id, IsZombie] : *Children)
+  for (const auto [Id, IsZombie] : children())
     if (int(Wanted.Bits) <= 0 || int(Wanted.Bits) == Id) {
       Exists = true;
       HasEnded |= IsZombie;
@@ -507,6 +518,14 @@ Event Kernel::call() {
   constexpr long Harmless[] = {SYS_write,        SYS_wait4,
                                SYS_rt_sigaction, SYS_rt_sigprocmask,
                                SYS_setitimer,    SYS_alarm};
+  // A handler may pass a result to the loop in a plain variable.
+  const bool Reads = Number == SYS_read || Number == SYS_recvfrom;
+  if (const Value To = argument(Number == SYS_waitid ? 2 : 1);
+      (Reads || Number == SYS_wait4 || Number == SYS_waitid) && To.Bits)
+    M.fill(To, {0, Unknown},
+           Reads
+               ? argument(2)
+               : Value{Number == SYS_wait4 ? sizeof(int) : sizeof(siginfo_t)});
   Seen.Disrupts |= !is_contained(Harmless, Number);
   return finish({0, Unknown});
 }

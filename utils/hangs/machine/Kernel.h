@@ -53,6 +53,8 @@ public:
   /// If set, system calls have unknown results and no effect. That is unsound.
   bool IsIgnored = false;
   bool Interrupts = false; ///< If set, a signal may end a sleep.
+  /// The loop passes select() what is left of an earlier timeout.
+  bool ReusesTimeout = false;
 
   /// What has been emulated so far, on any path.
   struct {
@@ -60,6 +62,7 @@ public:
     llvm::SmallDenseSet<int> Written;
     std::vector<IdleCall> Calls;
     bool WritesPipe = false, Sleeps = false, ReadsClock = false;
+    uint64_t Timeout = 0;  ///< The address of that of select().
     bool Disrupts = false; ///< An ignored system call may affect the thread.
   } Seen;
 
@@ -70,7 +73,8 @@ private:
   bool store(Value To, const void *Bytes, size_t Size);
   /// Returns null if the descriptor is unknown.
   OpenFile *fileAt(Value Descriptor);
-  bool mayUse(const OpenFile &F, bool IsLasting) const;
+  bool mayUse(const OpenFile &F, bool IsLasting);
+  const std::map<int, bool> &children();
   void note(IdleCall Call);
   Event refuse(llvm::StringRef Name, std::optional<Refusal> OpenFile::*Kind);
 
@@ -102,6 +106,7 @@ private:
   Machine &M;
   llvm::DenseSet<uint64_t> FilesWritten;              ///< Inodes.
   llvm::DenseMap<uint64_t, const OpenFile *> Readers; ///< By inode.
+  llvm::DenseSet<const OpenFile *> Examined;
   std::optional<std::map<int, bool>> Children;
   std::map<clockid_t, timespec> FrozenTimes;
   bool UsesDescriptors = false;

@@ -44,8 +44,8 @@ static void readExtendedState(const uint8_t *Area, uint8_t *Registers) {
   }
 }
 
-Machine::Machine(Process &P, Descriptors &Files)
-    : P(P), Files(Files), Mem(P), Word(P.Request.WordSize), S(createLowState()),
+Machine::Machine(Process &P)
+    : P(P), Files(P), Mem(P), Word(P.Request.WordSize), S(createLowState()),
       AddressMask(maskTrailingOnes<uint64_t>(8 * Word)),
       Decode(Word, S.Registers.Values) {
   const HangRequest &Request = P.Request;
@@ -524,7 +524,8 @@ inline Event Machine::execute(const Instruction &I) {
     V = addressOf(I, false);
     if (const Mapping *Around = P.mappingAt(V.Bits);
         Others.HasThreads || Others.HasHandlers ||
-        (Around && Around->IsShared && !isFrozen()))
+        (Around && !isFrozen() &&
+         (Around->IsShared || (Around->Inode && !P.moduleAt(V.Bits)))))
       Volatile.insert(V.Bits & INT64_MAX);
     break;
   case Instruction::Nop:

@@ -60,11 +60,11 @@ struct Interference {
 class Machine {
 public:
   /// Starts in the state of the suspended thread.
-  Machine(Process &P, Descriptors &Files);
+  explicit Machine(Process &P);
   ~Machine();
 
   Process &P;
-  Descriptors &Files;
+  Descriptors Files;
   Memory Mem;
   const uint16_t Word; ///< The size of a pointer.
   Head Target;

@@ -37,7 +37,7 @@ static uint64_t numberAfter(StringRef Key, StringRef Text) {
   return Value;
 }
 
-std::vector<std::string> listDirectory(const Twine &Path) {
+static std::vector<std::string> listDirectory(const Twine &Path) {
   std::vector<std::string> Entries;
   std::error_code Error;
   for (sys::fs::directory_iterator It(Path, Error, false), End;
@@ -86,11 +86,35 @@ Process::Process(const HangRequest &Request, int Input)
 bool Process::read(uint64_t Address, void *Into, size_t Size) const {
   if (Request.Memory >= 0)
     return pread(Request.Memory, Into, Size, Address) == ssize_t(Size);
-  const HangQuery Query = {Address, Size};
-  int32_t Count = 0;
-  return write(Request.Output, &Query, sizeof Query) == sizeof Query &&
-         receive(Input, &Count, sizeof Count) && receive(Input, Into, Size) &&
-         size_t(Count) == Size;
+  // A program that has dropped its privileges may not open its own memory.
+  return call(HangReadsMemory, {int64_t(Address), {Into, Size}}) ==
+         int64_t(Size);
+}
+
+int64_t Process::call(int64_t Number, ArrayRef<Argument> Arguments) const {
+  static struct {
+    HangQuery Query;
+    char Data[HangMaxQueryData];
+  } Message;
+  HangQuery &Query = Message.Query = {Number, 0, {}};
+  for (const auto [A, Passed] :
+       zip(Arguments, MutableArrayRef<uint64_t>(Query.Arguments))) {
+    Passed = A.Size ? Request.QueryData + Query.Size : A.Bits;
+    if (A.Size)
+      memcpy(Message.Data + Query.Size, reinterpret_cast<void *>(A.Bits),
+             A.Size);
+    Query.Size += A.Size;
+  }
+  const size_t Size = sizeof Query + Query.Size;
+  if (write(Request.Output, &Message, Size) != ssize_t(Size) ||
+      !receive(Input, &Message, Size))
+    _Exit(EXIT_FAILURE);
+  for (const auto [A, Passed] :
+       zip(Arguments, MutableArrayRef<uint64_t>(Query.Arguments)))
+    if (A.Size)
+      memcpy(reinterpret_cast<void *>(A.Bits),
+             Message.Data + (Passed - Request.QueryData), A.Size);
+  return Query.Number;
 }
 
 const Mapping *Process::mappingAt(uint64_t Address) const {

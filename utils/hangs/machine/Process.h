@@ -1,7 +1,7 @@
 //===- Process.h - A read-only view of the examined process -----*- C++ -*-===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// The examined thread is suspended. The analyzer's working directory is the
+// The examined thread only answers queries. The analyzer's working directory is the
 // entry in /proc of a helper that shares the program's memory
 // (runtime/hangs/probe.c).
 //
@@ -42,14 +42,22 @@ struct Module {
 
 /// Returns the text of a file in /proc, or "".
 std::string readText(const llvm::Twine &Path);
-/// Returns the paths of the entries of \p Path whose names are numbers.
-std::vector<std::string> listDirectory(const llvm::Twine &Path);
 /// Reads \p Size bytes from a pipe.
 bool receive(int Pipe, void *Into, size_t Size);
 
 struct Symbol {
   uint64_t Address = 0;
   bool IsResolver = false; ///< It returns the address of the real function.
+};
+
+/// An argument of a system call: a number, or an object that it reads or writes.
+struct Argument {
+  Argument(int64_t Number) : Bits(Number) {}
+  Argument(void *Data, size_t Size)
+      : Bits(reinterpret_cast<uint64_t>(Data)), Size(Size) {}
+  template <class T> Argument(T *Object) : Argument(Object, sizeof(T)) {}
+  uint64_t Bits;
+  size_t Size = 0;
 };
 
 class Process {
@@ -60,6 +68,9 @@ public:
   const HangRequest &Request;
 
   bool read(uint64_t Address, void *Into, size_t Size) const;
+  /// Lets the examined thread make a system call, which must change nothing.
+  /// Returns its result, or a negated error number.
+  int64_t call(int64_t Number, llvm::ArrayRef<Argument> Arguments) const;
   llvm::ArrayRef<Mapping> mappings() const { return Mappings; }
   /// These two return null if there is none.
   const Mapping *mappingAt(uint64_t Address) const;

@@ -58,7 +58,7 @@ Event Kernel::sleep(Value Time, Value Rest) {
 }
 
 uint32_t Kernel::eventsOf(OpenFile &F, bool &IsLasting, unsigned Depth) {
-  M.Budget -= 10;
+  M.Budget -= Examined.insert(&F).second ? 2000 : 10;
   if (F.K != OpenFile::Epoll) {
     IsLasting &= mayUse(F, F.IsSettled);
     return F.Events;
@@ -66,7 +66,9 @@ uint32_t Kernel::eventsOf(OpenFile &F, bool &IsLasting, unsigned Depth) {
   IsLasting &= M.isFrozen();
   for (const auto &[Descriptor, I] : F.Interests)
     if (Depth < 4 && !(I.Events & EPOLLET) &&
-        eventsOf(M.Files[Descriptor], IsLasting, Depth + 1) & I.Events)
+        eventsOf(M.Files[M.Files.resolve(Descriptor, I)], IsLasting,
+                 Depth + 1) &
+            I.Events)
       return POLLIN | POLLRDNORM;
   return 0;
 }
@@ -95,6 +97,10 @@ public:
     OpenFile *F = K.fileAt(Descriptor);
     IsKnown &= F != nullptr;
     const uint32_t Events = F ? K.eventsOf(*F, IsKnown) & Wanted : 0;
+    // A reset would end a wait for nothing but that.
+    IsKnown &=
+        K.M.Budget > 0 && (K.M.isFrozen() || Events || !F ||
+                           F->K != OpenFile::Socket || F->Events & POLLHUP);
     if (Events)
       Ready.push_back({IdleCall::Ready, Name, int(Descriptor.Bits), int(Events),
                        Timeout != Zero});
@@ -221,10 +227,12 @@ Event Kernel::awaitEpoll(long Number) {
   for (auto &[Descriptor, I] : F->Interests) {
     // Only the kernel knows whether an edge has been reported.
     W.IsKnown &= !(I.Events & (EPOLLET | EPOLLONESHOT)) || M.isFrozen();
-    if (!W.IsKnown)
-      break;
+    const int Current = W.IsKnown ? M.Files.resolve(Descriptor, I) : -1;
+    W.IsKnown &= Current >= 0 || M.isFrozen();
+    if (Current < 0)
+      continue;
     if (std::exchange(I.IsArmed, false) || !(I.Events & EPOLLET))
-      if (const uint32_t Events = W.test({uint64_t(Descriptor)}, I.Events)) {
+      if (const uint32_t Events = W.test({uint64_t(Current)}, I.Events)) {
         Results.push_back({Events, {}});
         Results.back().data.u64 = I.Data;
         if (I.Events & EPOLLONESHOT)
@@ -262,7 +270,7 @@ Event Kernel::controlEpoll() {
   else if (!Error)
     F->Interests[Descriptor] = {
         uint32_t(M.peek(argument(3).Bits, 4).Bits) | EPOLLHUP | EPOLLERR,
-        M.peek(argument(3).Bits + 4, 8).Bits, /*IsArmed=*/true};
+        M.peek(argument(3).Bits + 4, 8).Bits, /*Inode=*/0, /*IsArmed=*/true};
   return finish({uint64_t(-Error)});
 }
 

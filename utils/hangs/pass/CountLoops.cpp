@@ -335,7 +335,7 @@ private:
       for (BasicBlock *Before : predecessors(Entry))
         if (IRBuilder<> B(Before->getTerminator()); !contains(*L.C, Before))
           B.CreateStore(B.getInt32((L.IsLeaf     ? FirstLeafTick
-                                    : L.MaySleep ? 1
+                                    : L.MaySleep ? 0
                                                  : FirstTick) *
                                    HangCounterStep),
                         Counter, /*isVolatile=*/!L.IsLeaf);

@@ -7,11 +7,23 @@
 #include "llvm/Analysis/CallGraph.h"
 #include "llvm/IR/CFG.h"
 #include "llvm/IR/InstIterator.h"
+#include "llvm/IR/Instructions.h"
 #include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
 
 namespace transver::hangs {
+
+bool isOrdinaryExit(const BasicBlock &Next) {
+  if (!isa<UnreachableInst>(Next.getTerminator()))
+    return !Next.isEHPad();
+  const auto *Last =
+      dyn_cast_or_null<CallInst>(Next.getTerminator()->getPrevNode());
+  const auto *Status = Last && Last->arg_size() == 1
+                           ? dyn_cast<ConstantInt>(Last->getArgOperand(0))
+                           : nullptr;
+  return Status && Status->isZero();
+}
 
 static unsigned inliningDepth(const DILocation *Location) {
   return Location ? 1 + inliningDepth(Location->getInlinedAt()) : 0;
@@ -38,14 +50,18 @@ static const DILocation *startByMetadata(const Cycle &C,
   return Start;
 }
 
+static const DILocation *firstLineOf(const Cycle &C) {
+  const DILocation *Start = nullptr;
+  for (const BasicBlock *Block : C.blocks())
+    for (const Instruction &I : *Block)
+      if (I.isTerminator() || I.mayHaveSideEffects())
+        consider(Start, I.getDebugLoc());
+  return Start;
+}
+
 static const DILocation *startOf(const Cycle &C, const CycleInfo &Cycles) {
   const DILocation *Start = startByMetadata(C, Cycles);
-  if (!Start)
-    for (const BasicBlock *Block : C.blocks())
-      for (const Instruction &I : *Block)
-        if (I.isTerminator() || I.mayHaveSideEffects())
-          consider(Start, I.getDebugLoc());
-  return Start;
+  return Start ? Start : firstLineOf(C);
 }
 
 /// Returns the lines of the calls and stores of \p C, in the function of \p
@@ -124,6 +140,11 @@ LoopOrigin SourceLoops::originOf(const Cycle &C,
   const DILocation *Start = startOf(C, Cycles);
   if (!Start)
     return {};
+  // A tail call may share its cycle with the loop of an inlined function.
+  if (const DILocation *First = firstLineOf(C);
+      First && !C.getParentCycle() &&
+      inliningDepth(First) < inliningDepth(Start) && eliminatedCall(C, *First))
+    Start = First;
   const auto Found = Loops.find(Start->getScope()->getSubprogram());
   const ArrayRef<Extent> Recorded = Found == Loops.end()
                                         ? ArrayRef<Extent>()
@@ -132,7 +153,7 @@ LoopOrigin SourceLoops::originOf(const Cycle &C,
   for (const Cycle *Inner : drop_begin(depth_first(&C)))
     if (const DILocation *Its = startByMetadata(*Inner, Cycles))
       Separate.push_back(Its->getLine());
-  const bool IsExact = startByMetadata(C, Cycles);
+  const bool IsExact = startByMetadata(C, Cycles) == Start;
   const Extent *Own = nullptr;
   for (const Extent &Loop : Recorded)
     if (IsExact ? Loop.Start->getLine() == Start->getLine() &&

@@ -12,7 +12,6 @@
 
 #include "llvm/Analysis/CycleAnalysis.h"
 #include "llvm/IR/DebugInfoMetadata.h"
-#include "llvm/IR/Instructions.h"
 
 namespace transver::hangs {
 
@@ -24,11 +23,9 @@ struct LoopOrigin {
   bool IsRecursion = false; ///< Location is that of a call.
 };
 
-/// Returns true if the edge to \p Next leaves a loop in an ordinary way.
-inline bool isOrdinaryExit(const llvm::BasicBlock &Next) {
-  return !llvm::isa<llvm::UnreachableInst>(Next.getTerminator()) &&
-         !Next.isEHPad();
-}
+/// Returns true if the edge to \p Next leaves a loop in an ordinary way,
+/// which includes exit(0).
+bool isOrdinaryExit(const llvm::BasicBlock &Next);
 
 class SourceLoops {
 public:

@@ -46,7 +46,7 @@ std::string describeCause(Machine &M) {
     return "";
   StringRef Remedy = "does not read or close it";
   if (Cause->K == IdleCall::TimedOut)
-    Remedy = "finds nothing to do";
+    Remedy = "never blocks";
   else if (Cause->K == IdleCall::Refused)
     Remedy = "calls it again";
   else if (Cause->Result & POLLNVAL)

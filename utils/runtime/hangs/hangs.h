@@ -49,18 +49,20 @@ struct HangRequest {
   uint64_t IsTest; /* see HangSettings */
   uint32_t MayWarn; /* describe a loop in which no progress is seen */
   uint32_t DescribesProgress; /* describe any loop */
-  /* The analyzer inherits the program's descriptors below FirstLost, and these of its own. Memory
-   * is /proc/PID/mem, or negative if the program may not open that. Maps is /proc/PID/maps. */
-  int32_t Memory, Maps, Output, FirstLost;
-  int64_t LowestFree; /* the descriptor that the program would get next, or -EMFILE */
+  /* Descriptors of the analyzer. Memory is /proc/PID/mem, or negative if the program may not open
+   * that. Maps is /proc/PID/maps. */
+  int32_t Memory, Maps, Output, Unused;
+  uint64_t QueryData; /* the address at which the thread finds the data of a query */
   char Executable[4096];
 };
 
-/* The analyzer reads the request from its input. It may then write queries for memory, each of
- * which is answered with an int32_t, the number of readable bytes, and Size bytes. A query of no
- * bytes precedes the reply. */
+/* The analyzer reads the request from its input. It may then ask the examined thread to make system
+ * calls that change nothing. Size bytes of data follow each query. It comes back with the result in
+ * Number, and with the data. HangReplies ends the queries, and precedes the reply. */
+enum { HangReplies = -1, HangReadsMemory = -2, HangMaxQueryData = 16384 };
 struct HangQuery {
-  uint64_t Address, Size;
+  int64_t Number;
+  uint64_t Size, Arguments[5];
 };
 
 enum HangVerdict {

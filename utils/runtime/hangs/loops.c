@@ -263,7 +263,8 @@ static uint32_t next_counter(struct tick_frame *frame) {
                         FIRST_LEVEL, time_stamp());
   if (level == OLD)
     return count_old(frame, stamp, loop);
-  if (((time_stamp() - stamp) & STAMP_MASK) < (settings->is_test ? 2 : 8)) {
+  const unsigned elapsed = (time_stamp() - stamp) & STAMP_MASK;
+  if (elapsed < (settings->is_test ? 2 : 8)) {
     const unsigned next = level < LAST_LEVEL ? level + 2 : level;
     return make_counter(1 << (loop->MaySleep ? next - FIRST_LEVEL : next), next, stamp);
   }
@@ -281,6 +282,11 @@ static uint32_t next_counter(struct tick_frame *frame) {
   entry->has_warned = 0;
   if (watch.owner == frame)
     watch.owner = 0;
+  /* The next iteration may be seconds away. */
+  if (loop->MaySleep && elapsed > 128) {
+    entry->birth -= FIRST_WARNING;
+    examine_if_due(frame, entry);
+  }
   return make_counter(1, OLD, index);
 }
 

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* See probe.h. A helper process shares the program's memory while the thread is suspended. It has
- * a copy of the descriptors, and ends without a signal. It starts the analyzer in its directory of
- * /proc. */
+/* See probe.h. A helper process shares the program's memory, and ends without a signal. It starts
+ * the analyzer in its directory of /proc, and passes the analyzer's queries to the examined thread.
+ *
+ * Neither process holds a copy of the program's descriptors, since close() in another thread would
+ * then leave a lock, a port or an epoll registration behind. */
 #include "probe.h"
 #include <cpuid.h>
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/close_range.h>
+#include <linux/futex.h>
 #include <sched.h>
 #include <signal.h>
 #include <sys/mman.h>
@@ -108,20 +111,6 @@ struct probe *__transver_new_probe(void) {
   return 0;
 }
 
-/* The analyzer must see the open files themselves. A socket cannot be opened through /proc. */
-static void keep_descriptors(struct probe *probe) {
-  const long directory = SYSCALL(open, "fd", O_RDONLY);
-  char *entries = probe->reply.Details;
-  for (long size; (size = SYSCALL(getdents64, directory, entries, 8192)) > 0;)
-    for (long at = 0; at < size; at += ((struct dirent64 *)(entries + at))->d_reclen) {
-      long descriptor = 0;
-      for (const char *digit = ((struct dirent64 *)(entries + at))->d_name; *digit >= '0'; digit++)
-        descriptor = 10 * descriptor + *digit - '0';
-      SYSCALL(fcntl, descriptor, F_SETFD, 0);
-    }
-  SYSCALL(close, directory);
-}
-
 static void execute_analyzer(struct probe *probe) {
   const char *path = __transver_hang_settings.analyzer ?: __transver_analyzer;
   char input[9];
@@ -131,23 +120,7 @@ static void execute_analyzer(struct probe *probe) {
   const char *arguments[] = {path, input, 0};
   SYSCALL(close, probe->to_analyzer[1]);
   SYSCALL(close, probe->from_analyzer[0]);
-  keep_descriptors(probe);
   SYSCALL(execve, path, arguments, arguments + 2);
-}
-
-/* A loop may spin because the program has used up its descriptors. Only the helper loses some. */
-static void make_room(struct HangRequest *request) {
-  enum { NEEDED = 8 };
-  request->LowestFree = SYSCALL(open, "/proc/self/maps", O_RDONLY);
-  request->FirstLost = INT32_MAX;
-  uint64_t limit[2];
-  if (SYSCALL(close, request->LowestFree), SYSCALL(prlimit64, 0, RLIMIT_NOFILE, 0, limit) < 0)
-    return;
-  if (limit[1] < (request->LowestFree < 0 ? limit[0] : (uint64_t)request->LowestFree) + NEEDED)
-    for (int descriptor = request->FirstLost = limit[1] - NEEDED; descriptor < (int)limit[1];)
-      SYSCALL(close, descriptor++);
-  limit[0] = limit[1];
-  SYSCALL(prlimit64, 0, RLIMIT_NOFILE, limit, 0);
 }
 
 static int receive(const struct probe *probe, void *into, unsigned long size) {
@@ -156,39 +129,93 @@ static int receive(const struct probe *probe, void *into, unsigned long size) {
   return !size;
 }
 
-/* A program that has dropped its privileges may not open its own memory. */
-static void answer_queries(struct probe *probe) {
-  const long self = SYSCALL(getpid);
-  char *answer = probe->reply.Details;
-  for (struct HangQuery query = {0, 0}; receive(probe, &query, sizeof query) && query.Size;) {
-    const struct iovec from = {(void *)(uintptr_t)query.Address, query.Size % 16384},
-                       into = {answer + 4, from.iov_len};
-    const int32_t count = SYSCALL(process_vm_readv, self, &into, 1, &from, 1);
-    __builtin_memcpy(answer, &count, 4);
-    SYSCALL(write, probe->to_analyzer[1], answer, 4 + into.iov_len);
-  }
+static void pass_turn(struct probe *probe, enum turn turn) {
+  __atomic_store_n(&probe->turn, turn, __ATOMIC_RELEASE);
+  SYSCALL(futex, &probe->turn, FUTEX_WAKE_PRIVATE, 1);
 }
 
-static void run_helper(struct probe *probe) {
+/* Returns false if the turn has not passed soon. The other side may have been killed. */
+static int await_end_of(struct probe *probe, enum turn turn) {
+  const long timeout[2] = {0, 50000000};
+  SYSCALL(futex, &probe->turn, FUTEX_WAIT_PRIVATE, turn, timeout);
+  return __atomic_load_n(&probe->turn, __ATOMIC_ACQUIRE) != (int)turn;
+}
+
+static void relay_queries(struct probe *probe) {
+  const long program = SYSCALL(getppid);
+  struct HangQuery *query = &probe->query;
+  while (receive(probe, query, sizeof *query) && query->Number != HangReplies &&
+         query->Size <= HangMaxQueryData && receive(probe, probe->data, query->Size)) {
+    for (pass_turn(probe, THREAD); !await_end_of(probe, THREAD);)
+      if (SYSCALL(getppid) != program)
+        return;
+    SYSCALL(write, probe->to_analyzer[1], query, sizeof *query + query->Size);
+  }
+  if (query->Number != HangReplies || !receive(probe, &probe->reply, sizeof probe->reply))
+    probe->reply.Verdict = HangUnavailable;
+}
+
+static void consult_analyzer(struct probe *probe) {
   struct HangRequest *request = &probe->request;
-  make_room(request);
-  if (SYSCALL(chdir, "/proc/self") < 0 || SYSCALL(pipe, probe->to_analyzer) < 0 ||
-      SYSCALL(pipe, probe->from_analyzer) < 0)
+  if (SYSCALL(chdir, "/proc/self") < 0)
+    return;
+  /* The analyzer's standard streams lead nowhere. */
+  for (int count = 0; count < 3; count++)
+    SYSCALL(open, "/dev/null", O_RDWR);
+  if (SYSCALL(pipe, probe->to_analyzer) < 0 || SYSCALL(pipe, probe->from_analyzer) < 0)
     return;
   request->Memory = SYSCALL(open, "mem", O_RDONLY | O_LARGEFILE);
   request->Maps = SYSCALL(open, "maps", O_RDONLY);
   request->Output = probe->from_analyzer[1];
+  request->QueryData = (uintptr_t)probe->data;
   SYSCALL(readlink, "exe", request->Executable, sizeof request->Executable - 1);
   const long analyzer =
       __transver_clone(CLONE_VM | CLONE_VFORK, probe->stacks + 2, execute_analyzer, probe);
   SYSCALL(close, probe->to_analyzer[0]);
   SYSCALL(close, probe->from_analyzer[1]);
   SYSCALL(write, probe->to_analyzer[1], request, sizeof *request);
-  answer_queries(probe);
-  if (!receive(probe, &probe->reply, sizeof probe->reply))
-    probe->reply.Verdict = HangUnavailable;
+  relay_queries(probe);
+  SYSCALL(close, probe->to_analyzer[1]);
   if (analyzer > 0)
     SYSCALL(wait4, analyzer, 0, __WALL);
+}
+
+static void run_helper(struct probe *probe) {
+  if (!probe->shares_files || SYSCALL(close_range, 0, ~0u, CLOSE_RANGE_UNSHARE) == 0)
+    consult_analyzer(probe);
+  pass_turn(probe, NOBODY);
+}
+
+static void answer_query(struct probe *probe) {
+  const uint64_t *given = probe->query.Arguments;
+  const struct iovec from = {(void *)(uintptr_t)given[0], probe->query.Size},
+                     into = {probe->data, from.iov_len};
+  const long self = SYSCALL(gettid);
+  probe->query.Number = probe->query.Number == HangReadsMemory
+                            ? SYSCALL(process_vm_readv, self, &into, 1, &from, 1)
+                            : __transver_syscall(probe->query.Number, given[0], given[1], given[2],
+                                                 given[3], given[4], 0);
+}
+
+static void serve_helper(struct probe *probe) {
+  /* Before Linux 5.9, the helper has to start with a copy of the descriptors. */
+  probe->shares_files = SYSCALL(close_range, ~0u, ~0u) == 0;
+  const long helper = __transver_clone(CLONE_VM | (probe->shares_files ? CLONE_FILES : 0),
+                                       probe->stacks + 1, run_helper, probe);
+  if (helper < 0)
+    return;
+  for (;;) {
+    if (!await_end_of(probe, HELPER)) {
+      if (SYSCALL(wait4, helper, 0, __WALL | WNOHANG))
+        return;
+    } else if (probe->turn == NOBODY) {
+      break;
+    } else {
+      answer_query(probe);
+      pass_turn(probe, HELPER);
+    }
+  }
+  SYSCALL(wait4, helper, 0, __WALL);
 }
 
 static void describe_signals(struct HangRequest *request) {
@@ -227,10 +254,7 @@ void __transver_run_probe(struct probe *probe) {
   if (SYSCALL(rt_sigpending, &all, sizeof all) == 0)
     probe->request.Expected |= all;
   probe->reply.Verdict = HangUnavailable;
-  const long helper =
-      __transver_clone(CLONE_VM | CLONE_VFORK, probe->stacks + 1, run_helper, probe);
-  if (helper > 0)
-    SYSCALL(wait4, helper, 0, __WALL);
+  serve_helper(probe);
   SYSCALL(rt_sigprocmask, SIG_SETMASK, &blocked, 0, sizeof blocked);
   if (probe->reply.Verdict == HangUnavailable)
     report_unavailable("transver-hang-analyzer is missing, has no access to /proc, or has run out "

@@ -12,9 +12,15 @@
 
 #pragma GCC visibility push(hidden)
 
+/* Who works on the query. */
+enum turn { HELPER, THREAD, NOBODY };
+
 struct probe {
   struct HangRequest request;
   struct HangReply reply;
+  struct HangQuery query;
+  char data[HangMaxQueryData]; /* follows the query */
+  int turn, shares_files;
   int to_analyzer[2], from_analyzer[2]; /* pipes */
   char stacks[2][1 << 16];
 };
