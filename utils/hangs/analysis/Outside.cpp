@@ -20,7 +20,7 @@ static bool isOneOf(int Signal, std::initializer_list<int> Signals) {
 static bool isOwnHandler(Process &P, int Signal) {
   return P.mappingAt(P.Request.Handlers[Signal]) &&
          !isListed(P.nameAt(P.Request.Handlers[Signal]),
-                   "_ZN6fuzzer* __transver*");
+                   "_ZN6fuzzer* _ZN6__asan* __transver*");
 }
 
 bool handlesAbort(Process &P) { return isOwnHandler(P, SIGABRT); }
@@ -140,8 +140,9 @@ std::vector<StringRef> listAssumptions(Machine &M) {
   if (readsSharedFile(M))
     Assumptions.push_back("no other process changes the files that it reads");
   if (any_of(M.kernel().Seen.Calls, [&](const IdleCall &Call) {
-        return Call.K == IdleCall::Ready && !(Call.Result & POLLHUP) &&
-               M.Files[*Call.Descriptor].K == OpenFile::Socket;
+        return Call.Descriptor && Call.Result >= 0 &&
+               M.Files[*Call.Descriptor].K == OpenFile::Socket &&
+               !(M.Files[*Call.Descriptor].Events & POLLHUP);
       }))
     Assumptions.push_back("the peer does not reset the connection");
   if (M.TrustsElements)

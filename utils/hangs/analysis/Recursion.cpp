@@ -60,7 +60,8 @@ std::vector<ActiveCall> descend(Machine &M, bool &MeasuresStack) {
   std::vector<ActiveCall> Active;
   for (uint64_t Heads = 0; Active.size() < MaxDepth;) {
     const Instruction &I = M.next();
-    MeasuresStack |= measuresStack(M, I);
+    // The stack may have run out in a sanitizer, whose unwinder measures it.
+    MeasuresStack |= Heads && measuresStack(M, I);
     const Event E = M.step();
     const State &S = M.state();
     if (E > Event::Left || S.sp() < M.Mem.Stack.Begin + PageSize)
