@@ -112,9 +112,9 @@ std::optional<std::string>
 Triage::runReproducer(const FaultCandidate &Candidate,
                       const FuzzBuild::Variant &Code) {
   const bool IsHang = Candidate.Kind == HangFault;
-  if (Error E = Build.buildReproducer(
-          Candidate, ProvesHangs && (IsHang || Candidate.Kind == StackFault),
-          Code)) {
+  const bool IsMonitored =
+      ProvesHangs && (IsHang || Candidate.Kind == StackFault);
+  if (Error E = Build.buildReproducer(Candidate, IsMonitored, Code)) {
     if (isOver(Build.deadline()) || Code.BaseOf) {
       consumeError(std::move(E));
       return {};
@@ -127,7 +127,7 @@ Triage::runReproducer(const FaultCandidate &Candidate,
   // A limit on resident memory starts a thread, which the hang detector would
   // take for one of the program.
   const std::string MemoryLimit =
-      IsHang ? "mmap_limit_mb=1024" : "hard_rss_limit_mb=1024";
+      IsHang || IsMonitored ? "mmap_limit_mb=1024" : "hard_rss_limit_mb=1024";
   const StringRef EndOfLog =
       "end-of-reproducer"; // It is missing if the disk is full.
   // The signal makes the sanitizer print the stack of a hang. Uninstrumented code
