@@ -100,6 +100,16 @@ bool hasCall(const BasicBlock *Block) {
   });
 }
 
+/// Returns true if all paths from \p Block soon end in a call such as abort().
+/// The analyzer must see which call that is.
+bool neverReturns(const BasicBlock &Block, unsigned Depth = 4) {
+  return isa<UnreachableInst>(Block.getTerminator()) ||
+         (Depth && isa<BranchInst>(Block.getTerminator()) &&
+          all_of(successors(&Block), [&](const BasicBlock *Next) {
+            return neverReturns(*Next, Depth - 1);
+          }));
+}
+
 /// Code from before C11 shares plain variables with the help of barriers.
 bool isBarrier(const Instruction &I) {
   const auto *Call = dyn_cast<CallInst>(&I);
@@ -255,7 +265,7 @@ private:
       for (BasicBlock *Next : successors(Block)) {
         if (contains(C, Next))
           continue;
-        if (!succ_empty(Next) ||
+        if ((!succ_empty(Next) && !neverReturns(*Next)) ||
             (isa<ReturnInst>(Next->getTerminator()) && hasCall(Next)))
           Exits.insert(Next);
         Loops.back().Origin.HasExit |= isOrdinaryExit(*Next);
