@@ -20,7 +20,8 @@ ALLOWED = {
     "plugin/passes/threads/Facts.cpp": "pthread_create",
     "utils/driver/adapters/Fuzzers.cpp": "fgets|sscanf",
     "utils/engines/shapes/transfer/Primitives.cpp": ".*",
-    "utils/hangs/machine/CallModels.cpp": ".*",
+    "utils/hangs/machine/": ".*",
+    "utils/hangs/report/IdleCalls.cpp": "select",
     "utils/harness/api/PlanHarness.cpp": "strto.*",
     # Emitters of calls and declarations.
     "plugin/passes/link/AllocationFailures.cpp": "__errno_location",

@@ -163,22 +163,26 @@ private:
   /// the descriptors of \p F something else, if it needs that.
   std::string defineChannelFor(const Function &F) {
     const auto Callees = Graph.reachableFrom(F.Name);
-    const auto Calls = [&](StringRef Patterns) {
+    const auto Calls = [&](StringRef Patterns,
+                           std::initializer_list<Trait> Traits = {}) {
       return any_of(Callees.keys(), [&](StringRef Name) {
-        return !Graph.isDefined(Name) && matchesAny(Name, Patterns);
+        return !Graph.isDefined(Name) &&
+               (matchesAny(Name, Patterns) ||
+                (Traits.size() &&
+                 all_of(Traits, [&](Trait T) { return has(Name, T); })));
       });
     };
     const auto Define = [&](const char *Name, const char *Creation) {
       H.Callbacks[Name] = formatv(ClosedChannel, Name, Creation);
       return Name;
     };
-    if (Calls("lseek* fstat* mmap* pread* fdopen"))
+    if (Calls("fstat* mmap*", {Trait::RewindsInput}))
       return "";
-    if (Calls("recv recvfrom recvmsg"))
+    if (Calls("recv*"))
       return Define("hung_up_socket",
                     "socketpair(AF_UNIX, SOCK_STREAM, 0, ends)");
     // A function that waits to write must not get the end for reading.
-    if (Calls("poll ppoll epoll_wait epoll_pwait") &&
+    if (Calls("", {Trait::Waits, Trait::EnablesSelfDeadlock}) &&
         !Calls("write writev send*") &&
         (Calls("read readv") || mentions(F.Name, "read readable input")))
       return Define("hung_up_pipe", "pipe(ends)");
