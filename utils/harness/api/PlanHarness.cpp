@@ -184,7 +184,8 @@ private:
     // A function that waits to write must not get the end for reading.
     if (Calls("", {Trait::Waits, Trait::EnablesSelfDeadlock}) &&
         !Calls("write writev send*") &&
-        (Calls("read readv") || mentions(F.Name, "read readable input")))
+        (Calls("", {Trait::EndOfFileIsZero}) ||
+         mentions(F.Name, "read readable input")))
       return Define("hung_up_pipe", "pipe(ends)");
     return "";
   }
