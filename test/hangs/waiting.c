@@ -92,7 +92,7 @@ CASE(endless_worker) {
   for (start();;) if (keep(0)) keep(1); // warning: another thread cancels it or exits
 }
 static void close_input(int number) { close(0); }
-CASE(timer_closes) { for (in_a_second(close_input); read(0, &plain, 1) == 0;); }
+CASE(timer_closes) { for (in_a_second(close_input); read(0, &plain, 1) == 0;); } // warning: busy loop: read\(\) returns 0
 static void set_plain(int number) { plain = number; }
 CASE(plain_handler_flag) { for (signal(SIGUSR1, set_plain), in_a_second(set_plain); !plain;) keep(0); }
 static void finish(int number) { printf("%d\n", number), exit(0); }
