@@ -12,7 +12,7 @@ namespace transver::modular {
 
 bool maySkipOperand(const CallExpr &Call, const ASTContext &Context) {
   return Call.getBuiltinCallee() == Builtin::BI__builtin_fpclassify &&
-         llvm::any_of(llvm::drop_end(Call.arguments()),
+         llvm::any_of(llvm::make_range(Call.arg_begin(), Call.arg_end() - 1),
                       [&](const Expr *A) { return runsCode(*A, Context); });
 }
 

@@ -277,7 +277,8 @@ private:
     // Only the result for the class of the last argument is evaluated.
     if (const auto *Call = dyn_cast<CallExpr>(&E);
         Call && Call->getBuiltinCallee() == Builtin::BI__builtin_fpclassify &&
-        llvm::any_of(llvm::drop_end(Call->arguments()), HasEffect))
+        llvm::any_of(llvm::make_range(Call->arg_begin(), Call->arg_end() - 1),
+                     HasEffect))
       return "a side effect in an argument that may not be evaluated";
     return nullptr;
   }

@@ -74,8 +74,11 @@ Diagnosis diagnose(std::vector<HangReply> Replies, const ProcessStatus &End,
   const auto Loop = find_if(reverse(Replies), [](const HangReply &R) {
     return R.SP && R.Verdict != HangUndecided;
   });
+  // A program that computes reaches its limit on CPU time first.
+  const bool IsAsleep = End.Termination == ProcessStatus::How::TimedOut;
   const bool IsStuck = !End.exitedWith(0) && Loop != Replies.rend() &&
-                       Loop->Verdict == HangNoProgress;
+                       (Loop->Verdict == HangNoProgress ||
+                        (Loop->Verdict == HangWaiting && IsAsleep));
   Diagnosis D = IsStuck
                     ? diagnosisOf(Diagnosis::NoProgress, *Loop)
                     : diagnosisOf(Diagnosis::Slow, findSlowestPlace(Replies));

@@ -253,6 +253,7 @@ void Descriptors::readInterests(OpenFile &F) {
   for (const StringRef Line : split(Text, "\n")) {
     int Descriptor;
     Interest I;
+    // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion)
     if (sscanf(Line.str().c_str(),
                "tfd: %d events: %x data: %" SCNx64 " pos: %*d ino: %" SCNx64,
                &Descriptor, &I.Events, &I.Data, &I.Inode) != 4)

@@ -46,6 +46,7 @@ OpenFile *Kernel::fileAt(Value Descriptor) {
     return nullptr;
   UsesDescriptors = true;
   return Opened.Bits && int(Descriptor.Bits) == M.Files.findFree()
+             // NOLINTNEXTLINE(performance-no-int-to-ptr)
              ? reinterpret_cast<OpenFile *>(Opened.Bits)
              : &M.Files[Descriptor.Bits];
 }
@@ -250,7 +251,7 @@ Event Kernel::describeFile(Value To) {
 /// Returns the analyzer's path for what the program calls \p Path.
 static std::optional<std::string> pathAt(Machine &M, Value Directory,
                                          Value Path) {
-  const std::optional<std::string> Text = M.readString(Path);
+  std::optional<std::string> Text = M.readString(Path);
   if (Text && hasPrefix(*Text, "/"))
     return Text;
   if (Text && !Directory.L && int(Directory.Bits) == AT_FDCWD)

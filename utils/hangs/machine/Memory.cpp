@@ -164,7 +164,7 @@ std::vector<uint64_t> Memory::differingPages(const State &A, const State &B) {
     for (const auto &Entry : S->Pages)
       if (const Page &X = page(A, Entry.first), &Y = page(B, Entry.first);
           (S == &A || !A.Pages.count(Entry.first)) && &X != &Y &&
-          memcmp(&X, &Y, sizeof X))
+          memcmp(&X, &Y, sizeof X) != 0)
         Numbers.push_back(Entry.first);
   llvm::sort(Numbers);
   return Numbers;
@@ -176,7 +176,7 @@ bool Memory::joinBytes(LabeledBytes<N> &Into, const LabeledBytes<N> &From,
                        const State &Old) {
   const uint16_t Word = P.Request.WordSize;
   bool Grows = false;
-  for (uint16_t At = 0; At < Size; At += Word) {
+  for (uint16_t At = 0; At < uint16_t(Size); At += Word) {
     if (readInteger(Into.Values + At, Word) ==
             readInteger(From.Values + At, Word) &&
         readInteger(Into.Labels + At, Word) ==

@@ -101,6 +101,7 @@ int64_t Process::call(int64_t Number, ArrayRef<Argument> Arguments) const {
        zip(Arguments, MutableArrayRef<uint64_t>(Query.Arguments))) {
     Passed = A.Size ? Request.QueryData + Query.Size : A.Bits;
     if (A.Size)
+      // NOLINTNEXTLINE(performance-no-int-to-ptr)
       memcpy(Message.Data + Query.Size, reinterpret_cast<void *>(A.Bits),
              A.Size);
     Query.Size += A.Size;
@@ -112,6 +113,7 @@ int64_t Process::call(int64_t Number, ArrayRef<Argument> Arguments) const {
   for (const auto [A, Passed] :
        zip(Arguments, MutableArrayRef<uint64_t>(Query.Arguments)))
     if (A.Size)
+      // NOLINTNEXTLINE(performance-no-int-to-ptr)
       memcpy(reinterpret_cast<void *>(A.Bits),
              Message.Data + (Passed - Request.QueryData), A.Size);
   return Query.Number;
@@ -207,6 +209,7 @@ unsigned Process::countActiveThreads() const {
   // pthread_join() waits, without a timeout, while a futex holds a thread's ID.
   const auto IsJoining = [&](const std::string &Task) {
     unsigned long Operation, Value, Timeout;
+    // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion)
     return sscanf(readText(Task + "/syscall").c_str(), "202 %*x %lx %lx %lx",
                   &Operation, &Value, &Timeout) == 3 &&
            (Operation == 0 || Operation == 0x109) && !Timeout &&

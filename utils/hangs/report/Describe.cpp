@@ -112,7 +112,8 @@ public:
     size_t Count = 0;
     for (const TakenBranch &B : make_filter_range(Branches, IsShown)) {
       // What fails to advance is usually near the start or the end.
-      if (++Count > MaxOwnLines / 2 && Shown - Count >= MaxOwnLines / 2) {
+      ++Count;
+      if (Count > MaxOwnLines / 2 && Shown - Count >= MaxOwnLines / 2) {
         if (Count == MaxOwnLines / 2 + 1)
           Text += "    (" + utostr(Shown - MaxOwnLines) + " more)\n";
         continue;

@@ -420,8 +420,7 @@ std::string LoopProver::findWrapAround(const Cycle &C) {
     Within.Reach = Scope::Context;
   // Without this, a bound in memory would not count as one.
   Within.TrustsTypes = true;
-  const std::string Condition =
-      excludeWrapAround(*slice(C, Within), Z, MaxSliceWork);
+  std::string Condition = excludeWrapAround(*slice(C, Within), Z, MaxSliceWork);
   if (Condition.empty() || Within.Reach == Scope::LoopOnly)
     return Condition;
   const std::vector<const CallBase *> Calls = Writes.allCallsOf(*C.F);
