@@ -5,6 +5,7 @@
 #include "output/readable/Wrap.h"
 #include "passes/modular/Modular.h"
 #include "passes/modular/Printer.h"
+#include "passes/modular/Structure.h"
 #include "shared/ModelLimits.h"
 #include "shared/Shell.h"
 #include "support/Compat.h"
