@@ -285,7 +285,7 @@ Value Lowering::lowerConditional(const AbstractConditionalOperator &E) {
   if (Code.Nodes.size() == Begin) {
     if (Test.Constant)
       return *Test.Constant ? Then : Else;
-    // A pointer to an array of variable length has no value, but either target.
+    // A pointer to a variable-length array is not tracked, and may have either target.
     if (!Type)
       return {};
     return {Test.operand(4) + " ? " + Then.operand(4) + " : " + Else.operand(4),

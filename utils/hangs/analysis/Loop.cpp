@@ -222,7 +222,7 @@ private:
 
 } // namespace
 
-/// Examines the loop in a world that may change.
+/// Examines the loop on a machine that is not frozen.
 static LoopResult examineAlone(Machine &M, const State &Start, int64_t Budget) {
   Library &Lib = M.library();
   std::optional<LoopExaminer> Attempt;

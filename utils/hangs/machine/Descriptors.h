@@ -6,7 +6,7 @@
 // socket or device, and never waits on an epoll instance, since that would take
 // something away from the program.
 //
-// A result is *lasting* if nobody outside of the process can change it: a pipe
+// A result is *lasting* if no other process or peer can change it: a pipe
 // gets no new writer, and a socket no data after its end. A FIFO with a name, or
 // the master of a terminal, can be opened again.
 //
