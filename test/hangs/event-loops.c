@@ -82,6 +82,19 @@ CASE(nobody_sets_the_flag) {
   for (signal(SIGUSR1, set_stop); !zero;) usleep(200000); // error: its sleep changes nothing
 }
 
+CASE(sleeps_until_reset) {
+  const int peer = accept(listener(), 0, 0);
+  for (shutdown(ends[1], SHUT_WR); recv(peer, &byte, 1, 0) >= 0;) usleep(50000); // warning: unless the peer resets the connection
+}
+CASE(sleeps_until_limit_rises) {
+  const int server = listener();
+  for (setrlimit(RLIMIT_NOFILE, &(struct rlimit){16, 16}); dup(0) >= 0;);
+  while (accept(server, 0, 0) < 0) usleep(50000); // warning: unless its limit of descriptors is raised
+}
+CASE(worker_sleeps_until_killed) {
+  if (fork()) wait(0);
+  else for (prctl(PR_SET_PDEATHSIG, SIGKILL); !zero;) usleep(50000); // warning: unless its parent kills it
+}
 CASE(writable_socket) {
   const int poller = watch(local_socket(), EPOLLIN | EPOLLOUT);
   FOR_A_WHILE epoll_wait(poller, &event, 1, 100); // warning: EPOLLOUT for descriptor 3 \(a local socket\), and the loop writes nothing

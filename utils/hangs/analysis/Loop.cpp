@@ -16,8 +16,6 @@ namespace {
 /// The additional budget for a loop in which no progress is seen.
 constexpr int64_t StuckBudget = 3000000;
 
-constexpr const char *Killed = "the process is killed";
-
 class LoopExaminer {
 public:
   LoopExaminer(Machine &M, const State &Start, int64_t Budget)
@@ -256,9 +254,12 @@ static LoopResult examineAlone(Machine &M, const State &Start, int64_t Budget) {
                       ? "a signal handler ends it"
                       : findIntendedEnd(M, Attempt->Found);
   // A daemon, or a program that prints a line each second, looks like this.
-  if (Result.Unless.empty() && Seen.Sleeps && !M.P.Request.IsTest &&
-      (!M.Target.HasExit || Seen.Outputs || Handlers.EndsOnRequest))
-    Result.Unless = Killed;
+  if (Result.Unless.empty() && Seen.Sleeps && !M.P.Request.IsTest) {
+    Result.Unless = !M.Target.HasExit || Seen.Outputs || Handlers.EndsOnRequest
+                        ? "the process is killed"
+                        : findAwaitedAction(M);
+    Result.AwaitsOutsider = !Result.Unless.empty();
+  }
   if (Result.Unless.empty())
     Result.Assumptions = listAssumptions(M);
   else
@@ -272,7 +273,7 @@ LoopResult examineLoop(Machine &M, int64_t Budget) {
   // A loop that sleeps does no harm while there is doubt.
   if (Result.Verdict == HangNoProgress && M.kernel().Seen.Sleeps &&
       !M.P.Request.DescribesProgress &&
-      (Result.Unless != Killed || !M.Target.HasExit))
+      (!Result.AwaitsOutsider || !M.Target.HasExit))
     Result.Verdict = HangWaiting;
   if (Result.Verdict != HangWaiting || M.P.Request.IsTest || M.Word != 8)
     return Result;

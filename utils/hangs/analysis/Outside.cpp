@@ -133,24 +133,40 @@ static bool readsSharedFile(Machine &M) {
   return !M.Mem.FilesRead.empty() && !M.P.Request.IsTest && !M.library().HasAFL;
 }
 
+static bool usesResettableSocket(Machine &M) {
+  return any_of(M.kernel().Seen.Calls, [&](const IdleCall &Call) {
+    return Call.Descriptor && Call.Result >= 0 &&
+           M.Files[*Call.Descriptor].K == OpenFile::Socket &&
+           !(M.Files[*Call.Descriptor].Events & POLLHUP);
+  });
+}
+
+static bool lacksDescriptors(Machine &M) {
+  return any_of(M.kernel().Seen.Calls,
+                [](const IdleCall &Call) { return Call.Result == -EMFILE; });
+}
+
+StringRef findAwaitedAction(Machine &M) {
+  return usesResettableSocket(M) ? "the peer resets the connection"
+         : lacksDescriptors(M)   ? "its limit of descriptors is raised"
+         : !M.library().HasAFL && M.P.isWorker() ? "its parent kills it"
+                                                 : "";
+}
+
 std::vector<StringRef> listAssumptions(Machine &M) {
   std::vector<StringRef> Assumptions;
   if (M.Others.HasThreads)
     Assumptions.push_back("the loop has no data race with another thread");
   if (readsSharedFile(M))
     Assumptions.push_back("no other process changes the files that it reads");
-  if (any_of(M.kernel().Seen.Calls, [&](const IdleCall &Call) {
-        return Call.Descriptor && Call.Result >= 0 &&
-               M.Files[*Call.Descriptor].K == OpenFile::Socket &&
-               !(M.Files[*Call.Descriptor].Events & POLLHUP);
-      }))
+  if (usesResettableSocket(M))
     Assumptions.push_back("the peer does not reset the connection");
   if (M.TrustsElements)
     Assumptions.push_back(
         "the elements of its growing buffers do not end the loop");
-  if (any_of(M.kernel().Seen.Calls, [](const IdleCall &Call) {
-        return Call.Result == -EMFILE || Call.Name.contains("epoll");
-      }))
+  if (lacksDescriptors(M) ||
+      any_of(M.kernel().Seen.Calls,
+             [](const IdleCall &Call) { return Call.Name.contains("epoll"); }))
     Assumptions.push_back(
         "no other process changes its limits or its epoll instance");
   if (M.library().Seen.Aborts)

@@ -43,6 +43,10 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At);
 /// that.
 llvm::StringRef findIntendedEnd(Machine &M, const Cycle &C);
 
+/// Returns an action of another process for which a loop that sleeps may be waiting,
+/// likewise. A loop that never sleeps is a fault even if that action would end it.
+llvm::StringRef findAwaitedAction(Machine &M);
+
 /// Returns what an error about the emulated code must still assume, because the
 /// present state of the system cannot show it.
 std::vector<llvm::StringRef> listAssumptions(Machine &M);

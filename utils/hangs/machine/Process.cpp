@@ -229,6 +229,13 @@ bool Process::hasArgument(StringRef Argument) const {
   return StringRef(readText("cmdline")).contains(Argument);
 }
 
+bool Process::isWorker() const {
+  const uint64_t Parent = numberAfter("PPid:", readText(Owner + "/status"));
+  const std::string Loaded = readText(Owner + "/auxv");
+  return !Loaded.empty() &&
+         Loaded == readText("../" + utostr(Parent) + "/auxv");
+}
+
 std::map<int, bool> Process::children() const {
   const uint64_t Helper = numberAfter("\nPid:", readText("status"));
   std::map<int, bool> Children;

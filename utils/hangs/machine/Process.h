@@ -89,6 +89,8 @@ public:
   /// Returns true if \p Signal is pending, or a timer may send it.
   bool hasTimer(int Signal) const;
   bool hasArgument(llvm::StringRef Argument) const;
+  /// Returns true if the process is a fork of its present parent.
+  bool isWorker() const;
 
   /// Returns the process ID.
   int id() const { return Id; }
