@@ -7,7 +7,9 @@
 #include "harness/ParameterConventions.h"
 #include "shared/Serialize.h"
 #include "support/Reached.h"
+#include "support/ast/BitFields.h"
 #include "support/ast/Children.h"
+#include "support/ast/Visitor.h"
 #include "support/options/Options.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/Expr.h"
@@ -65,6 +67,7 @@ public:
             addLinkage(*D, JSON);
           });
     });
+    addDisputedBitField(JSON);
     JSON.attribute("mistakes",
                    serialization::write(mistakesIn(
                        Suppressions, propertyNames(propertyDirectories()))));
@@ -136,6 +139,24 @@ private:
     }
     JSON.attribute("imports", llvm::json::Array(Imports));
     JSON.attribute("leavesPointer", Leaves);
+  }
+
+  void addDisputedBitField(llvm::json::OStream &JSON) const {
+    anyInUserCode(Context, [&](const Stmt *S) {
+      if (!usesDisputedBitField(*S, Context))
+        return false;
+      const PresumedLoc At =
+          Context.getSourceManager().getPresumedLoc(S->getBeginLoc());
+      JSON.attributeObject("disputed", [&] {
+        JSON.attribute("file",
+                       serialization::write(std::string(At.getFilename())));
+        JSON.attribute("line", int64_t(At.getLine()));
+        JSON.attribute(
+            "text",
+            Twine("no prover supports ").concat(DisputedBitField).str());
+      });
+      return true;
+    });
   }
 
   /// Returns the names in \p D that the linker may resolve to another unit.

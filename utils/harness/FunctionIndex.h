@@ -28,7 +28,8 @@ namespace transver {
 /// The array `bodies` has the `file`, and the `first` and `last` line, of each.
 /// The array `exports` has the `name`, `imports` and `leavesPointer` of each definition
 /// with external linkage. `key` is a hash of the whole unit, `stated` is \p Requirements,
-/// and `mistakes` is mistakesIn() applied to \p Suppressions.
+/// and `mistakes` is mistakesIn() applied to \p Suppressions. If the unit has an operator
+/// as in BitFields.h, `disputed` has the `file` and `line` of the first, and a `text`.
 std::string listFunctions(clang::ASTContext &Context, const TokenBuffer &Tokens,
                           llvm::ArrayRef<Ignored> Suppressions,
                           const std::vector<Requirement> &Requirements);

@@ -9,6 +9,7 @@
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/BitFields.h"
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "weave/unit/OtherUnits.h"
@@ -192,7 +193,7 @@ static bool hasHiddenCode(const Decl &D) {
                         D.getASTContext());
 }
 
-/// Returns a description of \p S if its control flow cannot be lowered, and otherwise null.
+/// Returns a description of \p S if it cannot be lowered, and otherwise null.
 static const char *findObstacle(const Stmt &S, const ASTContext &Context) {
   const FunctionDecl *Callee = directCalleeOf(&S);
   const auto *Assembly = dyn_cast<GCCAsmStmt>(&S);
@@ -200,6 +201,8 @@ static const char *findObstacle(const Stmt &S, const ASTContext &Context) {
   const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(&S);
   if (isa<IndirectGotoStmt>(S) || (Assembly && Assembly->isAsmGoto()))
     return "a computed jump";
+  if (usesDisputedBitField(S, Context))
+    return DisputedBitField;
   if (Callee && (Callee->hasAttr<ReturnsTwiceAttr>() ||
                  has(*Callee, Trait::ReturnsTwice)))
     return "a call that returns twice";

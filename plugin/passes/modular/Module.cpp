@@ -9,6 +9,7 @@
 #include "passes/modular/Modular.h"
 #include "passes/modular/Search.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/BitFields.h"
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "weave/unit/OtherUnits.h"
@@ -204,13 +205,14 @@ bool reportOpenCycles(const Program &P, bool Warns) {
   return IsComplete;
 }
 
-/// That induction sees only the calls in the text, and evaluates each operand in one order.
+/// That induction sees only the calls in the text, and evaluates each operand as Clang does.
 bool suitsWholeProgramInduction(ASTContext &Context) {
   UnitCFAs Unit(Context);
   return !hasHiddenCalls(Context) && !findOrderDependence(Unit) &&
          !anyInUserCode(Context, [&](const Stmt *S) {
            const auto *Call = dyn_cast<CallExpr>(S);
-           return Call && maySkipOperand(*Call, Context);
+           return (Call && maySkipOperand(*Call, Context)) ||
+                  usesDisputedBitField(*S, Context);
          });
 }
 

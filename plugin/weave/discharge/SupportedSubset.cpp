@@ -8,6 +8,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/BitFields.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
@@ -226,6 +227,8 @@ private:
     const auto HasEffect = [&](const Expr *Operand) {
       return Operand->HasSideEffects(Context);
     };
+    if (usesDisputedBitField(E, Context))
+      return DisputedBitField;
     if (const Expr *Target = assignedOrAddressedBy(&E))
       if (const VarDecl *V = namedVariable(Target);
           V && V->isExternallyVisible() &&

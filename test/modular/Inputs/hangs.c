@@ -479,6 +479,15 @@ void hang_second_name_of_environ(char **list) {
     ;
 }
 
+// This hangs only if GCC compiles it.
+struct three_bits {
+  unsigned narrow : 3;
+};
+void hang_promoted_bit_field(struct three_bits *p) {
+  while (p->narrow++ - 8 < 0)
+    ;
+}
+
 // Only an invalid access ends these.
 void hang_no_exit(int *p) {
   for (;; p++)

@@ -223,6 +223,16 @@ static void withdrawProofs(FunctionTermination &T, const BuildDifference &At) {
     }
 }
 
+/// Returns where \p U has an operator that compilers evaluate differently. The loop
+/// prover sees only the IR that Clang makes of it.
+static std::optional<BuildDifference> findDispute(const ListedUnit &U) {
+  const json::Object *At = U.List.getObject("disputed");
+  if (!At)
+    return std::nullopt;
+  return BuildDifference{textOf(*At, "file"), unsigned(*At->getInteger("line")),
+                         textOf(*At, "text")};
+}
+
 /// Sets the Loops and ByLoops of the affected functions in \p All.
 static bool analyzeLoops(const CheckRequest &Request,
                          const std::deque<ListedUnit> &Units,
@@ -235,7 +245,8 @@ static bool analyzeLoops(const CheckRequest &Request,
         Asked.push_back(&F);
   std::atomic<bool> MayDiffer = false;
   inParallel(Units.size(), Request.jobs(), [&](size_t I) {
-    if (isOver(Deadline) || findBuildDifference(Units[I].Source))
+    if (isOver(Deadline) || findDispute(Units[I]) ||
+        findBuildDifference(Units[I].Source))
       MayDiffer = true;
   });
   auto Answers =
@@ -246,12 +257,15 @@ static bool analyzeLoops(const CheckRequest &Request,
   const bool IsOnlyEngine = !EngineSelection(Request).hasQueryEngines();
   const Linkage Linked(Units);
   for (auto [F, T] : zip(Asked, *Answers)) {
-    const std::optional<BuildDifference> Difference =
-        MayDiffer ? findBuildDifference(
-                        withBuildsOf(*F->Unit, Linked.reachedBy(*F).Others))
-                  : std::nullopt;
-    if (Difference)
-      withdrawProofs(T, *Difference);
+    std::optional<BuildDifference> Difference, Dispute = findDispute(*F->Unit);
+    if (MayDiffer) {
+      const auto Others = Linked.reachedBy(*F).Others;
+      Difference = findBuildDifference(withBuildsOf(*F->Unit, Others));
+      for (const ListedUnit *Other : Others)
+        Dispute = Dispute ? Dispute : findDispute(*Other);
+    }
+    if (Difference || Dispute)
+      withdrawProofs(T, Difference ? *Difference : *Dispute);
     F->Loops = T.Loops;
     F->ByLoops = resultOf(Request, T, Library);
     if (!F->ByLoops->Conditions.empty())
