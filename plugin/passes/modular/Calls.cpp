@@ -338,7 +338,7 @@ Target CallStructure::classifyExternal(Function &F, const CallExpr &Call,
     return {};
   }
   if (!IsClosed && !compat::startsWith(Name, "__"))
-    F.Replaceable.insert(Name);
+    F.FromLibrary.insert(Name);
   if (has(Callee, Trait::WaitsIndefinitely) ||
       has(Callee, Trait::IsInThreadLibrary))
     return Object(Name + "() may wait forever");

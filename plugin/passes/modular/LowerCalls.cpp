@@ -237,6 +237,8 @@ Value Lowering::callLibrary(const CallExpr &E, const Values &Arguments) {
   }
   if (Effect == External::Output && (P.LendsBuffers || mayWriteToMemory(E)))
     clobber(Location());
+  else if (Effect == External::Output)
+    F.WritesStandardStream = true;
   if (!IsConstant && Effect != External::Fresh && Effect != External::Fills &&
       !has(Callee, Trait::MeasuresString) &&
       !has(Callee, Trait::ReturnsErrnoAddress)) {

@@ -189,9 +189,12 @@ Lowering::LValue Lowering::lowerMember(const MemberExpr &E, bool IsAccessed) {
 }
 
 /// Returns true if \p V may be a name that the linker or the library gives to other
-/// variables, as `__start_NAME` is for a section and `__environ` for `environ`.
+/// variables, as `__start_NAME` is for a section and `__environ` for `environ`. Any
+/// function for dates may also set the variables of the time zone.
 static bool isLinkerSymbol(const VarDecl &V) {
-  return compat::startsWith(V.getName(), "__") &&
+  return (compat::startsWith(V.getName(), "__") || V.getName() == "daylight" ||
+          V.getName() == "timezone" ||
+          has(V.getName(), Trait::HoldsZoneNames)) &&
          V.hasDefinition() == VarDecl::DeclarationOnly &&
          !V.getType().isConstant(V.getASTContext());
 }

@@ -388,7 +388,7 @@ void Lowering::unsequenced(const Stmt &Parent, unsigned Count,
   for (const Location &Written : Conflicts)
     clobber(Written);
 
-  // An operand may hang although an earlier one ends the execution.
+  // An operand may hang although an earlier one ends the execution, or is an invalid access.
   std::vector<Node> Early;
   bool MayLeave = false;
   for (unsigned I = 0; I < Count; ++I) {
@@ -408,7 +408,9 @@ void Lowering::unsequenced(const Stmt &Parent, unsigned Count,
       llvm::append_range(Early, Own);
       Early.insert(Early.end(), {{Node::Stop}, {Node::End}});
     }
-    MayLeave |= Has(Node::Stop, &Interface::MayStop);
+    MayLeave |=
+        Has(Node::Stop, &Interface::MayStop) ||
+        llvm::any_of(Own, [](const Node &N) { return N.Is == Node::Assume; });
   }
   Code.Nodes.insert(Code.Nodes.begin() + Marks[0].Nodes, Early.begin(),
                     Early.end());

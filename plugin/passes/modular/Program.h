@@ -225,8 +225,11 @@ struct Function {
   llvm::SetVector<Function *> Callees;
   std::set<std::string>
       Foreign; ///< The functions of other units that it calls.
-  /// The library functions and inline definitions that another unit may define instead.
+  /// The inline definitions that another unit may define instead.
   std::set<std::string> Replaceable;
+  /// The library functions that it calls, if another unit may define them too.
+  std::set<std::string> FromLibrary;
+  bool WritesStandardStream = false;
   /// Why it may not return even if its loops and callees do.
   std::vector<std::pair<clang::SourceLocation, std::string>> Problems;
   /// The functions that call each other with it, including itself.

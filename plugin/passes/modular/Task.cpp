@@ -73,12 +73,16 @@ public:
 
 private:
   /// CBMC would not let a definition override a weak function, but it merges variables.
-  std::string callIfDefined(const std::string &Name) {
+  std::string ifDefined(const std::string &Name) {
     if (Declared.insert(Name).second)
       Foreign += "__attribute__((weak)) int " + (DefinesPrefix + Name) +
                  "; __attribute__((weak)) void " + (EndsPrefix + Name) +
                  "(void);\n";
-    return "if (" + (DefinesPrefix + Name) + ") " + (EndsPrefix + Name) + "();";
+    return "if (" + (DefinesPrefix + Name) + ") ";
+  }
+
+  std::string callIfDefined(const std::string &Name) {
+    return ifDefined(Name) + (EndsPrefix + Name) + "();";
   }
 
   std::string obligationsOf(const Function &F, bool CallsCallees) {
@@ -99,6 +103,12 @@ private:
           "\n";
     for (const std::string &Name : F.Replaceable)
       Text += MayLink ? "  " + callIfDefined(Name) + "\n" : "";
+    for (const std::string &Name : F.FromLibrary)
+      if (MayLink)
+        Text += "  " + ifDefined(Name) +
+                Fail(F.Decl.getLocation(),
+                     Name + "() is the C library's (else merge the files)") +
+                "\n";
     for (const Function *Callee : F.Callees)
       if (CallsCallees && !Names[Callee].empty())
         Text += "  " + Names[Callee] + "\n";
@@ -216,6 +226,9 @@ std::string writeComment(const Program &P, const Job &J,
         !P.Context.getSourceManager().isInSystemHeader(F->Decl.getLocation()))
       Assumed.insert("each inline function does the same as its external "
                      "definition");
+    if (F->WritesStandardStream && !F->FromLibrary.empty())
+      Assumed.insert("no other file gives a standard stream a buffer that "
+                     "this one reads");
     if (!F->Foreign.empty())
       Assumed.insert(
           "what the first comments of the appended files assume holds");

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <time.h>
 #include <unistd.h>
 #include <wchar.h>
 
@@ -476,6 +477,37 @@ void hang_second_name_of_environ(char **list) {
   __environ = 0;
   environ = list;
   while (__environ)
+    ;
+}
+
+// The store would be invalid, but it never happens.
+static int four[4];
+static int waits_if_large(unsigned i) {
+  while (i >= 4)
+    ;
+  return 0;
+}
+void hang_before_store(unsigned i) { four[i] = waits_if_large(i); }
+static int waits_if_null(int *p) {
+  while (!p)
+    ;
+  return 0;
+}
+void hang_before_null_store(int *p) { *p = waits_if_null(p); }
+
+long long strtoq(const char *, char **, int);
+void hang_end_pointer_of_alias(void) {
+  char text[2] = "a", *end;
+  strtoq(text, &end, 10);
+  for (text[0] = 0; text[0] < 9; text[0]++)
+    *end = 0;
+}
+
+void hang_time_zone(time_t now) {
+  struct tm parts;
+  daylight = 7;
+  gmtime_r(&now, &parts);
+  while (daylight != 7)
     ;
 }
 
