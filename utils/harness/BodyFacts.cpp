@@ -4,6 +4,7 @@
 #include "harness/BodyFacts.h"
 #include "harness/api/Conventions.h"
 #include "harness/api/Names.h"
+#include "harness/api/Parameters.h"
 #include "shared/LibraryTable.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
@@ -181,7 +182,7 @@ private:
                variableOf(From->getBase()->IgnoreParenImpCasts());
   }
 
-  /// Returns true if \p S is under a test like `length < 0` or `!length`.
+  /// Returns true if \p S is under a test like `length < 0`, `!length` or `!end`.
   bool dependsOnMissingLength(const Stmt *S) const {
     for (; S; S = Tree.getParent(S)) {
       const auto *If = dyn_cast<IfStmt>(S);
@@ -197,7 +198,10 @@ private:
                signOf(*Compare->getRHS()) <= 0)
         Test = Compare->getLHS();
       const auto It = Aliases.find(variableOf(Test->IgnoreParenCasts()));
-      return It != Aliases.end() && api::isSize(*It->second.Parameter);
+      return It != Aliases.end() &&
+             (api::isSize(*It->second.Parameter) ||
+              api::suggestsEnd(It->second.Parameter->Name) ==
+                  api::Hint::Strong);
     }
     return false;
   }

@@ -49,6 +49,7 @@ public:
     F.IsExported =
         Visibility && Visibility->getVisibility() == VisibilityAttr::Default;
     F.IsHidden = Visibility && !F.IsExported;
+    F.IsDeprecated = Definition.isDeprecated();
     F.IsVariadic = Definition.isVariadic();
     F.Result = describe(Public->getReturnType());
     std::vector<std::string> Declarations;

@@ -80,6 +80,38 @@ bool receivesObject(ArrayRef<Type> Parts, ArrayRef<Variable> Siblings) {
   });
 }
 
+/// Returns the purpose and the expression of a callback that reports success or failure.
+/// Its caller may then read its outputs, so numbers become zero and strings empty. It only
+/// pretends to provide any other object.
+std::pair<StringRef, std::string> implementStatus(ArrayRef<Type> Parts) {
+  StringRef Purpose = "succeed";
+  std::string Code;
+  for (size_t I = 1; I < Parts.size(); ++I) {
+    const Type &Output = pointee(Parts[I]);
+    const bool IsText = pointsTo(Output, TypeKind::Integer) &&
+                        pointee(Output).Bytes == 1,
+               IsOwned = IsText && !pointee(Output).IsConst;
+    // A count before an array makes it an input, as `argc` does.
+    if (Output.IsConst ||
+        (I > 1 && IsOwned && Parts[I - 1].Kind == TypeKind::Integer &&
+         Parts[I - 1].Name.empty()))
+      continue;
+    if (IsText || Output.Kind == TypeKind::Bool ||
+        (Output.Kind == TypeKind::Integer && Output.Bytes > 1))
+      Code += formatv("p{0} ? *p{0} = {1} : 0, ", I,
+                      IsOwned  ? "calloc(1, 1)"
+                      : IsText ? "(const void *)\"\""
+                               : "0");
+    else if (Output.Kind == TypeKind::Pointer)
+      Purpose = "pretend";
+    if (IsOwned && Purpose == "succeed")
+      Purpose = "provide";
+  }
+  return {Purpose,
+          Code + (Parts[0].Kind == TypeKind::Bool ? "!callback_status"
+                                                  : "callback_status")};
+}
+
 /// Returns the purpose of \p Callback and an expression that implements it. The
 /// parameters are named p1, p2 and so on.
 std::pair<StringRef, std::string>
@@ -151,8 +183,7 @@ implementCallback(const Variable &Callback, ArrayRef<Variable> Siblings) {
   if (Parts.size() > 1 && Parts[0].Spelling == Parts[1].Spelling &&
       !Parts[0].Name.empty())
     return {"identity", "p1"};
-  return {"succeed", Parts[0].Kind == TypeKind::Bool ? "!callback_status"
-                                                     : "callback_status"};
+  return implementStatus(Parts);
 }
 
 /// Returns statements that read the end of each buffer that a callback gets, so

@@ -93,6 +93,8 @@ public:
       Result.SkipReason = "it replaces the allocator of existing objects";
     if (F.Effects & WritesGlobals && All.empty() && isDestructorName(F.Name))
       Result.SkipReason = "it shuts the library down";
+    if (F.IsDeprecated)
+      Result.SkipReason = "it is deprecated";
     return std::move(Result);
   }
 
