@@ -58,9 +58,10 @@ TEST(Result, DetailReachesEveryReport) {
     };
     for (const std::string &Report :
          {Text, Print(asJSON(R)), Print(asJSON(Target)),
-          Print(asJSON(R, /*IsForPage=*/true)["details"]), asSARIF({}, Target),
-          asJUnit({}, Target)})
+          Print(asJSON(R, /*IsForPage=*/true)["details"]), asJUnit({}, Target)})
       EXPECT_NE(Report.find("needle"), std::string::npos) << Report;
+    EXPECT_EQ(asSARIF({}, Target).find("needle") != std::string::npos,
+              S == IsFalse || S == IsError);
   }
 }
 

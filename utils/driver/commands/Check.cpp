@@ -82,6 +82,10 @@ bool checkCombination(const Arguments &Args) {
   if (Args.UsesSlurm && Args.WorkDir.empty() && !IsWork)
     return reportFailure(
         "'--slurm' needs '--write-work DIR', or such a directory");
+  if (Args.RequiresCoverage && Args.ChangedSince.empty())
+    return reportFailure("'--require-coverage' needs '--changed-since'");
+  if (Args.WritesBaseline && Args.BaselineFile == "no")
+    return reportFailure("'--write-baseline' needs a file, not 'no'");
   for (const std::string &Name : make_first_range(Args.Options)) {
     const auto IsAmong = [&](StringRef Names) {
       return is_contained(split(Names, " "), Name);
@@ -91,6 +95,14 @@ bool checkCombination(const Arguments &Args) {
         (IsReport ||
          IsAmong("--entry --changed-since --part --witness --write-test")))
       return reportFailure("'--staged' cannot be combined with '" + Name + "'");
+    if (Args.WritesBaseline && IsAmong("--staged --changed-since"))
+      return reportFailure("'--write-baseline' checks the whole project, and "
+                           "cannot be combined with '" +
+                           Name + "'");
+    if (IsAmong("--baseline --write-baseline --require-coverage") &&
+        (Args.hasEntry() || !Args.WorkDir.empty()))
+      return reportFailure("'" + Name + "' cannot be combined with '" +
+                           (Args.hasEntry() ? "--entry'" : "--write-work'"));
     if (IsReport && !Args.WorkDir.empty() && !Args.UsesSlurm)
       return reportFailure(
           "'--write-work' runs no checks and cannot be combined with '" + Name +
@@ -136,7 +148,8 @@ int checkInput(CheckRequest Request) {
   if (!filesOfBuild(Request, Files))
     return IsError;
   if (Request.ChecksFunctions || !Request.ChangedSince.empty() ||
-      !Request.WorkDir.empty() ||
+      !Request.WorkDir.empty() || Request.WritesBaseline ||
+      !Request.BaselineFile.empty() ||
       (!Request.hasEntry() &&
        (Request.Files.empty() || isLibrary(Request, Files))))
     return checkFunctions(Request);
@@ -179,6 +192,7 @@ int check(const Arguments &Args) {
 constexpr OptionSection CheckSections[] = {
     {"what to check",
      "--property --automaton -p --entry --changed-since --staged"},
+    {"as a required check", "--baseline --write-baseline --require-coverage"},
     {"limits", "--timelimit --memlimit -j --max-runs --max-unwind "
                "--max-refinements --seed"},
     {"reports", "--list --report --json --sarif --junit --write-test"},

@@ -89,11 +89,12 @@ static bool parseValue(const OptionValue &Value, CheckRequest &R) {
 bool parseRequest(const CommandInfo &Command, Arguments &Args) {
   CheckRequest &R = Args;
   const std::pair<StringRef, std::string *> Texts[] = {
-      {"--clang", &R.Clang},        {"-p", &R.Database},
-      {"--entry", &R.Entry},        {"--changed-since", &R.ChangedSince},
-      {"--write-work", &R.WorkDir}, {"--validate", &R.WitnessToValidate},
-      {"--json", &R.Output.JSON},   {"--sarif", &R.Output.SARIF},
-      {"--junit", &R.Output.JUnit}, {"--write-test", &R.Output.Test}};
+      {"--clang", &R.Clang},          {"-p", &R.Database},
+      {"--entry", &R.Entry},          {"--changed-since", &R.ChangedSince},
+      {"--write-work", &R.WorkDir},   {"--validate", &R.WitnessToValidate},
+      {"--json", &R.Output.JSON},     {"--sarif", &R.Output.SARIF},
+      {"--junit", &R.Output.JUnit},   {"--write-test", &R.Output.Test},
+      {"--baseline", &R.BaselineFile}};
   const std::pair<StringRef, std::vector<std::string> *> Lists[] = {
       {"--models", &R.Models},
       {"--plugin-arg", &R.PluginArgs},
@@ -134,6 +135,8 @@ bool parseRequest(const CommandInfo &Command, Arguments &Args) {
       !(!EngineSelection(R).hasQueryEngines() && analyzesLoops(R)))
     R.Output.ListsFunctions |= R.ChecksFunctions || !fuzzesLibraries(R);
   R.IsStaged = Args.has("--staged");
+  R.RequiresCoverage = Args.has("--require-coverage");
+  R.WritesBaseline = Args.has("--write-baseline");
   R.UsesSlurm = Args.has("--slurm");
   R.Output.NeedsSteps = R.Output.NeedsPages || !R.Output.SARIF.empty();
   R.Output.UsesCompetitionWords =

@@ -49,7 +49,7 @@ static bool hasChangedDeclarations(const ListedUnit &U,
   return Reviewed.touches(projectFileOf(U.Source));
 }
 
-static bool isDocument(StringRef Path) {
+bool isDocument(StringRef Path) {
   return matchesAny(Path, ".* doc/* docs/* *.md *.rst *.png *.svg *.1 *.3") ||
          matchesAny(sys::path::filename(Path).rsplit(".txt").first.lower(),
                     "readme license copying news authors credits todo changes "
@@ -97,7 +97,7 @@ void markAffected(MutableArrayRef<CheckedFunction> All, const Project &P,
 bool excuseOldViolations(FunctionQuery &Query) {
   const CheckRequest &Request = Query.Request;
   const Project &P = *Query.P;
-  Change &Reviewed = *Query.Reviewed;
+  Change &Reviewed = *Query.Earlier;
   const Clock::time_point Deadline = Query.Plan.Comparison;
   SourceCache Texts;
   const auto FaultOf = [&](const CheckedFunction &F) {
@@ -171,24 +171,21 @@ bool excuseOldViolations(FunctionQuery &Query) {
             !Old.isUnknownFor(UnknownReason::NotChecked) &&
             (Old.status() != IsUnknown || 2 * F->worst().Seconds < Seconds);
       }
-    if (!IsOld && IsCompared)
+    if (IsOld)
+      F->excuseViolations(Reviewed.Base);
+    if (IsOld || IsCompared)
       continue;
     Remark Fault = F->summary();
-    Fault.Text +=
-        (IsOld ? ", but also in " : ", but no time was left to compare with ") +
-        Reviewed.Base;
+    Fault.Text += ", but no time was left to compare with " + Reviewed.Base;
     for (PropertyResult &R : F->Properties)
-      R.setUnknown(IsOld ? UnknownReason::OldViolation
-                         : UnknownReason::NotChecked,
-                   Fault);
-    if (!IsOld)
-      errs() << "transver: warning: " << Fault.str() << '\n';
+      R.setUnknown(UnknownReason::NotChecked, Fault);
+    errs() << "transver: warning: " << Fault.str() << '\n';
   }
   return true;
 }
 
-void printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
-                       const LineCoverage &Coverage) {
+size_t printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
+                         const LineCoverage &Coverage) {
   enum Outcome { Proved, Executed, Missed };
   size_t Counts[3] = {};
   std::vector<std::string> Places[3];
@@ -246,6 +243,7 @@ void printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
     if (Counts[Each])
       outs() << countOf(Counts[Each], "changed line") << ' ' << Label << ": "
              << abbreviateList(Places[Each]) << '\n';
+  return Counts[Missed];
 }
 
 } // namespace transver

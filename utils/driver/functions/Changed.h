@@ -17,15 +17,19 @@ namespace transver {
 void markAffected(llvm::MutableArrayRef<CheckedFunction> All, const Project &P,
                   const Change &Reviewed);
 
+/// Returns true if the relative \p Path is documentation or a hidden file.
+bool isDocument(llvm::StringRef Path);
+
 /// Makes a prover's violation unknown if the same function, possibly renamed, has
 /// one on a line with the same text in the base commit. Returns false after an
 /// error.
 bool excuseOldViolations(FunctionQuery &Query);
 
 /// Prints which of the changed lines in \p All are proved, executed or neither.
-void printChangedLines(const Change &Reviewed,
-                       llvm::ArrayRef<CheckedFunction> All,
-                       const LineCoverage &Coverage);
+/// Returns the number of the last kind.
+size_t printChangedLines(const Change &Reviewed,
+                         llvm::ArrayRef<CheckedFunction> All,
+                         const LineCoverage &Coverage);
 
 } // namespace transver
 

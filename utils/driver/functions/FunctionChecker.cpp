@@ -6,6 +6,7 @@
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/functions/Changed.h"
+#include "driver/functions/Gate.h"
 #include "driver/portfolio/EngineSelection.h"
 #include "driver/program/SourceCache.h"
 #include "driver/support/Clang.h"
@@ -260,14 +261,16 @@ bool FunctionChecker::run(MutableArrayRef<CheckedFunction> All) {
 bool runProvers(FunctionQuery &Query) {
   FunctionChecker Each(Query.Request, Query.Units, Query.Plan.Provers,
                        Query.Plan.SecondsPerFunction);
-  // A violation may yet turn out to be older than the change.
-  Each.Printer = Query.Reviewed ? nullptr : Query.Printer;
+  // A violation may yet turn out to be old.
+  Each.Printer = Query.Earlier || Query.Known ? nullptr : Query.Printer;
   if (!Each.run(Query.All))
     return false;
   for (CheckedFunction &F : Query.All)
     if (F.CoveredPercent > 0u && F.isUnknownFor(UnknownReason::NotChecked))
       F.setUnknown(UnknownReason::NotChecked, "no time was left for a proof");
-  return !Query.Reviewed || excuseOldViolations(Query);
+  if (Query.Known)
+    excuseListedViolations(Query);
+  return !Query.Earlier || excuseOldViolations(Query);
 }
 
 } // namespace transver

@@ -13,6 +13,7 @@
 #include "driver/check/ListedUnit.h"
 #include "driver/fuzzing/LineCoverage.h"
 #include "driver/portfolio/TimePolicy.h"
+#include "driver/project/Baseline.h"
 
 namespace transver {
 
@@ -25,8 +26,13 @@ struct FunctionQuery {
   const Project *P = nullptr; ///< Needed for the fuzzer, and with Reviewed.
   Change *Reviewed = nullptr; ///< The change under review, if any.
   FunctionPrinter *Printer =
-      nullptr; ///< If set, prints the results as they come.
+      nullptr;                     ///< If set, prints the results as they come.
+  const Baseline *Known = nullptr; ///< Its findings are no errors.
+  /// Nor are the faults of this one's base commit. It is Reviewed, or the change since
+  /// the baseline, or null.
+  Change *Earlier = nullptr;
   LineCoverage Coverage = {};
+  bool HasFuzzerFailed = false; ///< It could not be built or started.
 };
 
 /// Checks the functions of a query that it applies to, and updates their results.

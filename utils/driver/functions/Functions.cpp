@@ -4,6 +4,7 @@
 #include "driver/functions/Functions.h"
 #include "driver/functions/Changed.h"
 #include "driver/functions/Fuzz.h"
+#include "driver/functions/Gate.h"
 #include "driver/functions/Loops.h"
 #include "driver/functions/Staged.h"
 #include "driver/functions/Work.h"
@@ -118,7 +119,7 @@ unlistedUnits(ArrayRef<Compilation> Sources,
                            [&](const ListedUnit &U) {
                              return U.Source.Files == Source.Files;
                            }) ||
-                    (Reviewed && !Reviewed->touches(Source.Files))))
+                    (Reviewed && !mayConcern(*Reviewed, Source))))
       continue;
     TargetResult &F = Results.emplace_back();
     std::tie(F.Name, F.File, F.Line) =
@@ -128,7 +129,7 @@ unlistedUnits(ArrayRef<Compilation> Sources,
     else
       F.setUnknown(UnknownReason::NotChecked,
                    "not checked: the file does not compile",
-                   "make " + F.File +
+                   "make " + relativeTo(realPath("."), F.File) +
                        " compile; if it needs generated headers, build the "
                        "project first");
   }
@@ -142,6 +143,9 @@ int checkProject(const CheckRequest &Request, const Project &P,
                                                 : CheckRequest::LibrarySeconds);
   const Clock::time_point Limit =
       Request.WorkDir.empty() ? Request.deadline(Seconds) : NoDeadline;
+  KnownFindings Known;
+  if (Request.WorkDir.empty() && !Known.read(Request, P, Reviewed))
+    return IsError;
   const std::vector<Compilation> Sources = P.checkedSources();
   std::deque<ListedUnit> Units;
   if (!listUnits(Sources, Request.jobs(), /*Complains=*/!Request.IsStaged,
@@ -183,6 +187,7 @@ int checkProject(const CheckRequest &Request, const Project &P,
       All,     planLibrary(Work, Seconds, Clock::now(), Limit),
       &P,      Reviewed,
       &Printer};
+  Known.addTo(Query);
   std::vector<FunctionEngine *> Engines = {runLoopProver};
   if (Work.IsFuzzed)
     Engines.push_back(runFuzzer);
@@ -190,9 +195,16 @@ int checkProject(const CheckRequest &Request, const Project &P,
     Engines.push_back(runProvers);
   if (!runFunctionEngines(Query, Engines))
     return statusOfFailure();
+  std::vector<std::string> Unchecked;
+  if (Reviewed || (Request.WritesBaseline && !Results.empty()))
+    Unchecked = findUnchecked(Query, Results);
+  Known.printFixed(All);
   erase_if(All, IsOmitted);
-  if (Reviewed)
-    printChangedLines(*Reviewed, All, Query.Coverage);
+  if (const size_t Missed =
+          Reviewed ? printChangedLines(*Reviewed, All, Query.Coverage) : 0;
+      Missed && Request.RequiresCoverage)
+    Unchecked.push_back("--require-coverage: the check has missed " +
+                        countOf(Missed, "changed line"));
   if (Request.IsStaged)
     return reportStaged(Request, P, All, Results);
   for (CheckedFunction &F : All) {
@@ -200,7 +212,11 @@ int checkProject(const CheckRequest &Request, const Project &P,
       warnUnusedSuppressions(F);
     Results.push_back(std::move(static_cast<TargetResult &>(F)));
   }
-  return reportFunctions(Request, Results, Printer);
+  const int Status =
+      reportFunctions(Request, Results, Printer, /*SourceRoot=*/"", Unchecked);
+  if (!Request.WritesBaseline || Status >= IsError || stopSignal())
+    return Status;
+  return Unchecked.empty() && Known.write(Results) ? IsTrue : IsError;
 }
 
 } // namespace transver

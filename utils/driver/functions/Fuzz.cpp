@@ -24,6 +24,16 @@ bool isProvedOutright(const CheckedFunction &F) {
   return F.status() == IsTrue && F.assumptions().empty();
 }
 
+/// Returns the start of a compiler's or linker's \p Log, without its warnings.
+std::string abridgeLog(StringRef Log) {
+  constexpr size_t MaxLines = 12;
+  std::vector<StringRef> Lines;
+  for (const StringRef Line : split(Log.rtrim(), '\n'))
+    if (!Line.contains(": warning: ") && Lines.size() < MaxLines)
+      Lines.push_back(Line);
+  return join(Lines, "\n");
+}
+
 /// One campaign of the fuzzer on the functions of a query.
 class FuzzRun {
 public:
@@ -31,6 +41,7 @@ public:
       : Request(Request), Query(Query), All(Query.All), L(std::move(L)),
         Graph(this->L.Interface) {
     Options.Reviewed = Query.Reviewed;
+    Options.Old = {Query.Known, Query.Earlier};
     for (CheckedFunction &F : All)
       ByName[F.Name].push_back(&F);
   }
@@ -104,12 +115,11 @@ public:
     Options.IsWanted = [&](const LibraryBug &Bug) { return isWanted(Bug); };
     if (!L.Harness.Steps.empty()) {
       Expected<CampaignResult> Outcome = runCampaign(Request, L, Options);
-      if (Outcome)
-        Tested = std::move(*Outcome);
+      if ((Query.HasFuzzerFailed = !Outcome))
+        Tested.Problems.insert("the library is not fuzzed: " +
+                               abridgeLog(toString(Outcome.takeError())));
       else
-        Tested.Problems.insert(
-            "the library is not fuzzed: " +
-            StringRef(toString(Outcome.takeError())).rtrim().str());
+        Tested = std::move(*Outcome);
     }
     return recordBugs();
   }
@@ -127,10 +137,12 @@ private:
 
   /// Prints the errors that are not yet announced, and sums up the warnings.
   void printBugs() {
-    std::vector<std::string> Doubtful, Old;
+    std::vector<std::string> Doubtful;
+    std::map<std::string, std::vector<std::string>> Old;
     for (const LibraryBug &Bug : Tested.Bugs) {
       if (!Bug.isError() && !Request.Output.ListsWarnings)
-        (Bug.IsInBase ? Old : Doubtful).push_back(Bug.Where.Function + "()");
+        (Bug.isOld() ? Old[Bug.AlsoIn] : Doubtful)
+            .push_back(Bug.Where.Function + "()");
       else if (!Bug.IsAnnounced)
         printLibraryBug(Bugs->resultOf(Bug));
     }
@@ -139,9 +151,9 @@ private:
              << abbreviateList(Doubtful)
              << "; see --list warnings, or the reproducers in "
              << Bugs->directory() << '\n';
-    if (!Old.empty())
-      outs() << countOf(Old.size(), "bug") << " that " << Options.Reviewed->Base
-             << " already has, in " << abbreviateList(Old)
+    for (const auto &[Earlier, Functions] : Old)
+      outs() << countOf(Functions.size(), "bug") << " that " << Earlier
+             << " already has, in " << abbreviateList(Functions)
              << "; see --list warnings\n";
     outs().flush();
   }
@@ -234,7 +246,7 @@ private:
       IsInWrapper &= Frame.Function != Bug.Where.Function;
       if (!F || IsInWrapper)
         continue;
-      if (Bug.IsInBase)
+      if (Bug.isOld())
         F->setUnknown(UnknownReason::OldViolation,
                       Bugs->resultOf(Bug).summary());
       if (!Bug.isError())
@@ -260,7 +272,7 @@ private:
         for (const SourceLine &Frame : Stack.Frames)
           if (CheckedFunction *F = find(Frame)) {
             if (!std::exchange(F->IsDone, true) && !Bug.isError() &&
-                !Bug.IsInBase && F->status() == IsUnknown)
+                !Bug.isOld() && F->status() == IsUnknown)
               F->setUnknown(UnknownReason::Undecided,
                             "it reaches a possible bug in " +
                                 Bug.Where.Function + "()",

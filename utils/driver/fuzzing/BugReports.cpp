@@ -78,6 +78,8 @@ PropertyResult BugReports::resultOf(const LibraryBug &Bug) {
              "calls: " + join(Bug.Trigger.Calls, "; ")};
   V.Test = Bug.Trigger.Source;
   V.Alarm.Stacks = Bug.Stacks;
+  V.IsOld = Bug.isOld();
+  V.Alarm.SimilarPlaces = Bug.SimilarPlaces;
   V.Alarm.Calls = Bug.Trigger.Calls;
   Counterexample::Event &Fault = V.Alarm.Events.emplace_back();
   Fault.K = Counterexample::Event::Kind::Violation;
@@ -88,7 +90,7 @@ PropertyResult BugReports::resultOf(const LibraryBug &Bug) {
       Bug.Message +
       (!Bug.Trigger.FailedAllocation.empty() ? " after a failed allocation"
                                              : "") +
-      (Bug.IsInBase      ? ", but also in " + Options.Reviewed->Base
+      (Bug.isOld()       ? ", but also in " + Bug.AlsoIn
        : Bug.isCertain() ? ""
                          : ", but " + Bug.Trigger.Doubt);
   HasWriteError |= !writeReproducer(Bug, V);

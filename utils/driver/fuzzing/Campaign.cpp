@@ -47,8 +47,8 @@ public:
                Options.Reviewed, Options.UnchangedFunctions},
         Build(L, Dir, Options.Automata, Checks, Options.Jobs,
               Options.HardDeadline),
-        Faults(L, Build, Options.IsRequested("termination"), Options.Reviewed) {
-  }
+        Faults(L, Build, Options.IsRequested("termination"), Options.Old,
+               Options.Reviewed) {}
 
   Expected<CampaignResult> run(const CheckRequest &Request) {
     if (Error E = Build.buildFuzzer())
@@ -57,6 +57,7 @@ public:
     const BlockLines Blocks(Build.fuzzer());
     if (const std::error_code Failure = prepareFiles(Request, Blocks))
       return errorCodeToError(Failure);
+    resumeCandidates();
     Start = Clock::now();
     // Leave time to confirm the last candidates.
     End = std::max(after(1), Options.Within.Deadline - std::chrono::seconds(1) -
@@ -99,10 +100,10 @@ public:
     Result.Problems = Faults.problems();
     if (!Build.Omissions.empty())
       Result.Problems.insert("not built: " + abbreviateList(Build.Omissions));
-    if (const size_t Count = Faults.countPendingSites())
+    if (const size_t Count = keepCandidates())
       Result.Problems.insert("no time was left to reproduce " +
                              countOf(Count, "possible fault") +
-                             "; use a larger --timelimit");
+                             "; run again, or use a larger --timelimit");
     Keeper.wait();
     return std::move(Result);
   }
@@ -182,6 +183,32 @@ private:
   /// Failing inputs are kept apart, so that a growing corpus does not evict them.
   std::string failingInputsDir() const {
     return Options.CorpusDir + "-failing";
+  }
+
+  std::string leftOverFile() const { return Options.CorpusDir + "-left-over"; }
+
+  /// Saves the traces for which there was no time, and returns their number.
+  size_t keepCandidates() const {
+    std::vector<std::string> Traces;
+    for (const FaultCandidate *Candidate : Faults.unexamined())
+      Traces.push_back(Candidate->Trace);
+    if (!Options.CorpusDir.empty())
+      (void)writeWholeFile(leftOverFile(), join(Traces, "\f"));
+    return Traces.size();
+  }
+
+  /// Queues those traces of the last run. Their addresses belong to another executable.
+  void resumeCandidates() {
+    const std::string Traces =
+        Options.CorpusDir.empty() ? "" : readRegularFile(leftOverFile());
+    for (const StringRef Trace : split(Traces, '\f'))
+      if (auto Candidate = readCandidate(Trace, L.Harness)) {
+        Candidate->IsLeftOver = true;
+        Candidate->Site += " earlier";
+        Candidate->CallAddress = 0;
+        Candidate->ReachesChange = Candidate->IsInChange = false;
+        Faults.enqueue(std::move(*Candidate));
+      }
   }
 
   /// Mirrors the corpus to the cache until \p Final is ready.

@@ -32,7 +32,8 @@ struct CampaignOptions {
   std::function<bool(const LibraryBug &)> IsWanted; ///< Filters the faults.
   /// If set, receives each certain bug as soon as it is confirmed.
   std::function<void(const LibraryBug &)> OnBug;
-  /// If set, the search is directed at this change, and old bugs are no errors.
+  OldFaults Old; ///< They are no errors.
+  /// If set, the search is directed at this change.
   Change *Reviewed = nullptr;
   /// Otherwise it is directed at these lines, by canonical path.
   std::map<std::string, std::vector<Lines>> Targets;

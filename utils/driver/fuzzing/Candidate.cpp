@@ -152,7 +152,9 @@ bool isParserInput(const api::Step &S, const api::Draw &D) {
 
 class TraceReader {
 public:
-  TraceReader(StringRef Trace, const api::Harness &H) : Rest(Trace), H(H) {}
+  TraceReader(StringRef Trace, const api::Harness &H) : Rest(Trace), H(H) {
+    Result.Trace = Trace.str();
+  }
 
   std::optional<FaultCandidate> run() {
     if (!take("fault", 3))
@@ -180,6 +182,11 @@ public:
     if (Result.Kind == LeakFault && Result.FailedAllocation.empty() &&
         StringRef(Body).contains("callback_receive"))
       Result.Doubt = "the callback may have to free its argument";
+    if (StringRef(Body).contains(Result.Kind == LeakFault
+                                     ? "callback_provide"
+                                     : "callback_pretend") &&
+        Result.FailedAllocation.empty())
+      Result.Doubt = "the harness guessed what its callback must hand over";
     Result.Source = printSource(Choice);
     return Result;
   }
@@ -263,15 +270,19 @@ private:
         Result.Input += Bytes.substr(number(1));
       }
     }
-    if (D.K != api::Draw::Kind::Buffer)
-      Value =
-          formatv(D.K == api::Draw::Kind::Path ? "path_of(file_with({0}, {1}))"
-                                               : "file_with({0}, {1})",
-                  Value, Size - 1);
+    if (Brief.size() > 64)
+      Brief = Brief.substr(0, 60) + "...";
+    if (D.K != api::Draw::Kind::Buffer) {
+      const bool IsPath = D.K == api::Draw::Kind::Path;
+      Value = formatv(IsPath ? "path_of(file_with({0}, {1}))"
+                             : "file_with({0}, {1})",
+                      Value, Size - 1);
+      if (Result.Entry.empty())
+        Brief = formatv(IsPath ? "path_of(file_with({0}))" : "file_with({0})",
+                        Brief);
+    }
     const std::string Name = define(D.Spelling, D.Name, Value);
-    return {Name, Brief.empty()       ? Name
-                  : Brief.size() > 64 ? Brief.substr(0, 60) + "..."
-                                      : Brief};
+    return {Name, Brief.empty() ? Name : Brief};
   }
 
   std::string readInteger(const api::Step &S, const api::Draw &D) {

@@ -31,7 +31,9 @@ namespace transver {
 
 struct FaultCandidate {
   FaultKind Kind = MemoryFault;
-  std::string Site; ///< Equal for faults at the same code address.
+  std::string Trace;
+  std::string Site;        ///< Equal for faults at the same code address.
+  bool IsLeftOver = false; ///< An earlier run had no time for it.
   /// For a call through an invalid pointer, its address in the fuzzer; otherwise 0.
   uint64_t CallAddress = 0;
   std::string Source;                   ///< The reproducer.

@@ -26,7 +26,7 @@ static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
   if (!A.isCertain() && A.Trigger.IsDoubtSpecific &&
       A.Trigger.Doubt == B.Trigger.Doubt)
     return true;
-  if (A.Property != B.Property || A.IsInBase != B.IsInBase)
+  if (A.Property != B.Property || A.isOld() != B.isOld())
     return false;
   if (A.Trigger.Kind == StackFault &&
       count_if(B.Stacks[0].Frames, [&](const SourceLine &Frame) {
@@ -82,6 +82,8 @@ std::vector<LibraryBug> Triage::groupByCause(std::vector<LibraryBug> Faults) {
       Bugs.push_back(std::move(Fault));
       continue;
     }
+    if (Fault.Property == Same->Property)
+      Same->SimilarPlaces.push_back(Fault.Where);
     // The grouping is a guess, so keep the stacks that show something new.
     const ArrayRef<SourceLine> Top =
         ArrayRef<SourceLine>(Fault.Stacks[0].Frames).take_front(2);

@@ -6,6 +6,7 @@
 #include "driver/project/SourceScan.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
+#include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "driver/support/Terminal.h"
 #include "harness/api/Names.h"
@@ -91,6 +92,26 @@ findRelatedUnits(ArrayRef<const ProjectUnit *> Units,
   });
   Best.resize(std::min(Best.size(), MaxUnits));
   return Best;
+}
+
+/// A build may make a unit from a copy of a header that another unit includes. The
+/// harness must not get its types twice.
+void removeCopiedTypes(std::vector<std::string> &Declarations) {
+  const auto IsInclude = [](StringRef Line) { return Line[0] == '#'; };
+  std::string Headers;
+  for (StringRef Line : Declarations)
+    if (Line.consume_front("#include \""))
+      Headers += withoutBlanks(readTrustedFile(Line.drop_back()));
+  const size_t Count = Declarations.size();
+  erase_if(Declarations, [&](StringRef Line) {
+    return !IsInclude(Line) && StringRef(Headers).contains(withoutBlanks(Line));
+  });
+  if (Declarations.size() == Count)
+    return;
+  std::vector<std::string> Includes;
+  copy_if(Declarations, std::back_inserter(Includes), IsInclude);
+  erase_if(Declarations, IsInclude);
+  Declarations.insert(Declarations.begin(), Includes.begin(), Includes.end());
 }
 
 class LibraryLoader {
@@ -180,6 +201,7 @@ private:
     erase_if(L.Units,
              [](const ProjectUnit &U) { return U.Role >= UnitRole::Test; });
     L.Interface = api::link(std::move(Descriptions));
+    removeCopiedTypes(L.Interface.Declarations);
     constexpr size_t MaxSmallLines = 15000;
     size_t Lines = 0;
     for (const size_t I : L.unitsFor())

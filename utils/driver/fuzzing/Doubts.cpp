@@ -1,8 +1,8 @@
 //===- Doubts.cpp - Whether a fault is an error or a warning --------------===//
 // SPDX-License-Identifier: Apache-2.0
 //
-// A reproduced fault is an error unless it has a doubt or is older than the change under
-// review. It starts with a doubt if its trace has a guessed argument (Candidate.h). All
+// A reproduced fault is an error unless it has a doubt or is old: in the baseline, or in
+// the base commit. It starts with a doubt if its trace has a guessed argument (Candidate.h). All
 // other rules are here, in the order in which they apply:
 //
 //   doubtCalls     Is there evidence that the calls are legal?
@@ -19,6 +19,7 @@
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "harness/api/Names.h"
+#include "harness/api/PublicInterface.h"
 
 using namespace llvm;
 
@@ -60,6 +61,17 @@ static bool needsUnusualNumber(const FaultCandidate &C,
          });
 }
 
+/// Returns true if \p C only passes a new object to a function, as in popping an empty
+/// stack. No input takes part in such a fault.
+static bool usesEmptyObject(const FaultCandidate &C, const api::Harness &H) {
+  return C.Kind == MemoryFault && !C.HasData && C.FailedAllocation.empty() &&
+         C.CallSites.size() == 2 &&
+         api::isConstructorName(C.CallSites[0].Callee) &&
+         C.CallSites[0].Arguments.empty() &&
+         !api::isDestructorName(C.CallSites[1].Callee) &&
+         H.findStep(C.CallSites[1].Callee)->Draws.size() == 1;
+}
+
 /// Returns true if \p Bug may be the faithful execution of a script that loops.
 static bool isInInterpreter(const LibraryBug &Bug) {
   const FaultCandidate &C = Bug.Trigger;
@@ -84,7 +96,7 @@ bool Triage::doubtCalls(FaultCandidate &Candidate) const {
   // In a change, the base commit shows whether the calls are legal. Otherwise, the
   // campaign is aimed at unproved loops, which no input data may keep running.
   const bool MayBeUnusual =
-      Candidate.ReachesChange && (Reviewed || Candidate.HasData);
+      Candidate.ReachesChange && (IsReview || Candidate.HasData);
   if (Candidate.Entry.empty() && Candidate.Doubt.empty() && !MayBeUnusual &&
       !Candidate.CallSites.empty() &&
       (L.IsLarge ? !seemsLegal(Candidate, L.Usage)
@@ -93,6 +105,10 @@ bool Triage::doubtCalls(FaultCandidate &Candidate) const {
     Candidate.Doubt = "no test was seen to call " +
                       Candidate.CallSites.back().Callee + "() in this way";
   }
+  if (Candidate.Doubt.empty() && !MayBeUnusual &&
+      usesEmptyObject(Candidate, L.Harness) &&
+      !L.Usage.hasExampleOf(Candidate.CallSites))
+    Candidate.Doubt = "the new object may need another call first";
   if (Candidate.Entry.empty() && Candidate.Kind == AssertionFault) {
     // An assertion on an allocation states that the library does not handle
     // failure.
@@ -164,40 +180,53 @@ void Triage::compareWithBase(std::vector<LibraryBug> &Found) {
     return Bug.FollowsEdit && !Bug.MayEnd && Bug.Property != "errors";
   };
   if (none_of(Found, [&](const LibraryBug &Bug) {
-        return Bug.isCertain() || MayBeRegression(Bug);
+        return !Bug.isOld() &&
+               (Bug.isCertain() || (IsReview && MayBeRegression(Bug)));
       }))
     return;
   const std::string Messages = LatestMessages;
-  const auto Old = reproduce(Found[0].Trigger, {Reviewed, ""});
+  const auto Old = reproduce(Found[0].Trigger, {Earlier, ""});
   // The old program may have rejected a new option before it allocated anything.
   if (isLeakOfProgram(Found[0].Trigger, L.Harness) &&
       Messages != LatestMessages)
     return;
+  std::optional<std::vector<LibraryBug>> Renumbered;
   SourceCache Texts;
   const auto LineOf = [&](const LibraryBug &Bug) {
     return withoutBlanks(Texts.line(Bug.Where.File, Bug.Where.Line));
   };
   for (LibraryBug &Bug : Found) {
-    if (Old && Old->empty() && MayBeRegression(Bug))
+    if (Bug.isOld())
+      continue;
+    if (IsReview && Old && Old->empty() && MayBeRegression(Bug))
       Bug.Trigger.Doubt.clear();
     // A generated file is the same in both builds.
     if ((!Bug.isCertain() && Bug.Trigger.Kind != LeakFault) ||
-        (Reviewed->isGenerated(Bug.Where.File) &&
-         Reviewed->timesAdded(LineOf(Bug)) > 0))
+        (Earlier->isGenerated(Bug.Where.File) &&
+         Earlier->timesAdded(LineOf(Bug)) > 0))
       continue;
     if (!Old && !Bug.FollowsEdit)
       Bug.Trigger.Doubt =
           "it is in unchanged code, and its reproducer does not run on " +
-          Reviewed->Base;
+          Earlier->Base;
     // The change may have moved or rewritten the faulty line.
-    Bug.IsInBase = Old && any_of(*Old, [&](const LibraryBug &Other) {
-                     return Other.Property == Bug.Property &&
-                            (LineOf(Other) == LineOf(Bug) ||
-                             Reviewed->timesAdded(LineOf(Other)) < 0 ||
-                             (Other.Where.Function == Bug.Where.Function &&
-                              Other.Message == Bug.Message) ||
-                             Bug.isInterrupted());
-                   });
+    const auto IsSame = [&](const LibraryBug &Other) {
+      return Other.Property == Bug.Property &&
+             (LineOf(Other) == LineOf(Bug) ||
+              Earlier->timesAdded(LineOf(Other)) < 0 ||
+              (Other.Where.Function == Bug.Where.Function &&
+               Other.Message == Bug.Message) ||
+              Bug.isInterrupted());
+    };
+    if (Old && any_of(*Old, IsSame)) {
+      Bug.AlsoIn = Earlier->Base;
+    } else if (Old && !Bug.Trigger.FailedAllocation.empty()) {
+      // The change may only have renumbered the allocations.
+      if (!Renumbered)
+        Renumbered = failSameAllocation(Bug.Trigger);
+      if (any_of(*Renumbered, IsSame))
+        Bug.AlsoIn = Earlier->Base;
+    }
   }
 }
 
@@ -216,10 +245,14 @@ void Triage::judge(std::vector<LibraryBug> &Found) {
             (!Graph.isDefined(Bug.Where.Function) ||
              (Bug.Property == "errors" && Bug.Stacks[0].Frames.size() <= 2)));
   });
-  if (Reviewed)
+  for (LibraryBug &Bug : Found)
+    if (Listed &&
+        Listed->has(FindingName::at(Bug.Where, Bug.Property, Listed->Root)))
+      Bug.AlsoIn = TheBaseline;
+  if (Earlier)
     compareWithBase(Found);
   for (LibraryBug &Bug : Found)
-    if (Bug.isCertain())
+    if (Bug.isError())
       compareWithOwnBuild(Bug);
 }
 

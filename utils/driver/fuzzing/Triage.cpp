@@ -67,7 +67,7 @@ void Triage::readStacks(const SanitizerReport &Fault, LibraryBug &Bug) const {
   };
   const auto FollowsEdit = [&](const std::string &Executable,
                                const DILineInfo &Frame) {
-    if (!Reviewed)
+    if (!Earlier)
       return false;
     // Line tables have no StartLine. A function's first line is left out, because
     // it also changes when the function is only renamed.
@@ -77,7 +77,7 @@ void Triage::readStacks(const SanitizerReport &Fault, LibraryBug &Bug) const {
               Executable,
               {*Frame.StartAddress, object::SectionedAddress::UndefSection})))
         First = std::min(First, Entry->Line + 1);
-    return any_of(Reviewed->linesOf(Frame.FileName), [&](const Lines &Part) {
+    return any_of(Earlier->linesOf(Frame.FileName), [&](const Lines &Part) {
       return Part.meets({First, Frame.Line});
     });
   };
@@ -165,10 +165,15 @@ Triage::runReproducer(const FaultCandidate &Candidate,
 std::optional<std::vector<LibraryBug>>
 Triage::reproduce(const FaultCandidate &Candidate,
                   const FuzzBuild::Variant &Code) {
+  const std::optional<std::string> Log = runReproducer(Candidate, Code);
+  return Log ? readFaults(*Log, Candidate, Code.BaseOf) : std::nullopt;
+}
+
+/// Returns the faults in the \p Log of one execution, or nothing if it could not run.
+std::optional<std::vector<LibraryBug>>
+Triage::readFaults(StringRef Log, const FaultCandidate &Candidate,
+                   bool IsOfBase) {
   const bool IsHang = Candidate.Kind == HangFault;
-  const std::string Log = runReproducer(Candidate, Code).value_or("");
-  if (Log.empty())
-    return std::nullopt;
   std::vector<SanitizerReport> Logged =
       parseSanitizerLog(Log, /*WithMonitors=*/true);
   // A library's own diagnostics may look like those of a monitor.
@@ -215,7 +220,7 @@ Triage::reproduce(const FaultCandidate &Candidate,
     Bug.IsFirstOfCheck = IsFirstOfCheck;
     doubtReport(Fault, IsTimeout, Bug);
     if (Bug.Stacks[0].Frames.empty()) {
-      if (Code.BaseOf && !IsConsequence && Candidate.Kind != LeakFault)
+      if (IsOfBase && !IsConsequence && Candidate.Kind != LeakFault)
         return std::nullopt; // It may have called a function that is new.
       if (Candidate.Kind == MemoryFault && Candidate.Doubt.empty() &&
           !IsConsequence)
@@ -252,12 +257,14 @@ bool Triage::isRedundant(const FaultCandidate &Candidate) const {
          });
 }
 
-size_t Triage::countPendingSites() const {
-  StringSet<> Unseen;
+std::vector<const FaultCandidate *> Triage::unexamined() const {
+  StringSet<> Taken;
+  std::vector<const FaultCandidate *> All;
   for (const FaultCandidate &Candidate : Pending)
-    if (!Sites.count(Candidate.Site) && Candidate.Doubt.empty())
-      Unseen.insert(Candidate.Site);
-  return Unseen.size();
+    if (!Sites.count(Candidate.Site) && Candidate.Doubt.empty() &&
+        Taken.insert(Candidate.Site).second)
+      All.push_back(&Candidate);
+  return All;
 }
 
 bool Triage::examineNext(bool IsFinal) {
@@ -266,7 +273,7 @@ bool Triage::examineNext(bool IsFinal) {
   });
   // A fault that does not involve the change is probably an old one.
   const auto IsMinor = [&](const FaultCandidate &C) {
-    return (Reviewed && !C.ReachesChange) ||
+    return (IsReview && !C.ReachesChange && !C.IsLeftOver) ||
            (!C.Doubt.empty() && !C.IsInChange);
   };
   // Each reproducer is linked with the whole project. Minor faults must leave the
@@ -279,7 +286,8 @@ bool Triage::examineNext(bool IsFinal) {
   // Confirming a hang may take seconds, so it may wait.
   const auto Priority = [&](const FaultCandidate &C) {
     const bool IsUnseen = !Sites.count(C.Site);
-    return std::tuple(IsDue(C), !IsMinor(C), C.IsInChange && IsUnseen,
+    return std::tuple(C.IsLeftOver, IsDue(C), !IsMinor(C),
+                      C.IsInChange && IsUnseen,
                       IsUnseen && (C.ReachesChange || C.Doubt.empty()),
                       C.Doubt.empty(), !C.Entry.empty(), C.Derivation.empty(),
                       rankOf(C), C.Kind != HangFault, -int(C.Calls.size()));
@@ -305,7 +313,7 @@ bool Triage::examineNext(bool IsFinal) {
   Site &Known = Sites[Candidate.Site];
   if (!IsReproduced)
     ++Known.Failures;
-  else if (!Found.empty() && Found.back().IsInBase)
+  else if (!Found.empty() && Found.back().isOld())
     ++Known.OldBugs;
   else
     Known.BestRank = rankOf(Candidate);

@@ -13,7 +13,7 @@
 #include "driver/execution/SanitizerLog.h"
 #include "driver/fuzzing/Candidate.h"
 #include "driver/fuzzing/FuzzBuild.h"
-#include "driver/replay/Counterexample.h"
+#include "driver/project/Baseline.h"
 #include <set>
 
 namespace transver {
@@ -34,7 +34,9 @@ struct LibraryBug {
   bool IsFirstOfCheck = true; ///< That check reports nothing else before.
   /// Where its reproducer fails, if it continues after each fault.
   std::vector<SourceLine> Companions = {};
-  bool IsInBase = false; ///< The reproducer also fails before the change.
+  std::vector<SourceLine> SimilarPlaces = {}; ///< Of the faults merged into it.
+  /// If not empty, the baseline or the commit that has it too.
+  std::string AlsoIn = {};
   /// A function on its stacks has a changed line, at or before that of the frame.
   bool FollowsEdit = false;
   bool MayEnd = false; ///< It is a hang that is not proved to be infinite.
@@ -45,24 +47,32 @@ struct LibraryBug {
   }
   /// Returns false if the harness may have broken an unstated precondition.
   bool isCertain() const { return Trigger.Doubt.empty(); }
-  bool isError() const { return isCertain() && !IsInBase; }
+  bool isOld() const { return !AlsoIn.empty(); }
+  bool isError() const { return isCertain() && !isOld(); }
+};
+
+/// What tells whether a fault is old. Either may be null.
+struct OldFaults {
+  const Baseline *Listed = nullptr;
+  Change *Earlier = nullptr; ///< Its base commit runs the reproducer.
 };
 
 class Triage {
 public:
   /// With \p ProvesHangs, the hang detector decides whether a timeout or a stack
-  /// overflow is infinite. \p Reviewed may be null.
-  Triage(const Library &L, FuzzBuild &Build, bool ProvesHangs, Change *Reviewed)
+  /// overflow is infinite. \p IsReview says that Old.Earlier is under review.
+  Triage(const Library &L, FuzzBuild &Build, bool ProvesHangs, OldFaults Old,
+         bool IsReview)
       : L(L), Graph(L.Interface), Build(Build), ProvesHangs(ProvesHangs),
-        Reviewed(Reviewed) {}
+        Listed(Old.Listed), Earlier(Old.Earlier), IsReview(IsReview) {}
 
   void enqueue(FaultCandidate Candidate);
   /// Runs the reproducer of the most promising candidate. Returns false if all
   /// their faults are known, with triggers that are at least as convincing.
   /// Unless \p IsFinal, it leaves most of the time to the fuzzers.
   bool examineNext(bool IsFinal);
-  /// Returns the number of code addresses of which no fault has been examined.
-  size_t countPendingSites() const;
+  /// Returns a likely error for each code address of which no fault has been examined.
+  std::vector<const FaultCandidate *> unexamined() const;
 
   /// Returns the bugs, the certain ones first, ordered by location.
   std::vector<LibraryBug>
@@ -79,6 +89,9 @@ private:
   std::optional<std::vector<LibraryBug>>
   reproduce(const FaultCandidate &Candidate,
             const FuzzBuild::Variant &Code = {});
+  std::optional<std::vector<LibraryBug>>
+  readFaults(llvm::StringRef Log, const FaultCandidate &Candidate,
+             bool IsOfBase);
   void readStacks(const SanitizerReport &Fault, LibraryBug &Bug) const;
   bool isRedundant(const FaultCandidate &Candidate) const;
 
@@ -92,6 +105,11 @@ private:
   void judge(std::vector<LibraryBug> &Found);
   void compareWithOwnBuild(LibraryBug &Bug);
   void compareWithBase(std::vector<LibraryBug> &Found);
+
+  // Renumbering.cpp.
+  /// Returns the faults of the base commit when the allocation of \p Candidate fails,
+  /// whichever number it has there.
+  std::vector<LibraryBug> failSameAllocation(FaultCandidate Candidate);
 
   // Causes.cpp.
   /// Orders the triggers of a fault by how convincing they are.
@@ -109,7 +127,9 @@ private:
   const api::CallGraph Graph;
   FuzzBuild &Build;
   const bool ProvesHangs;
-  Change *const Reviewed;
+  const Baseline *const Listed;
+  Change *const Earlier;
+  const bool IsReview;
   const Clock::time_point Start = Clock::now();
   Clock::duration SpentOnMinorFaults = {};
   /// What the latest reproducer has printed before the report of a sanitizer.

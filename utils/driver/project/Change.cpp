@@ -157,6 +157,15 @@ std::set<std::string> Change::listSources(std::vector<std::string> Arguments,
   return Files;
 }
 
+std::string Change::findCommit(StringRef Dir, const std::string &Name) {
+  Change Query;
+  Query.Root = Dir.str();
+  return !Query.Temporary.create() &&
+                 Query.git({"rev-parse", "--verify", "-q", Name + "^{commit}"})
+             ? StringRef(Query.Output).trim().str()
+             : "";
+}
+
 bool Change::read(StringRef Dir, StringRef Commit) {
   const auto Fail = [&] {
     return reportFailure((Commit.empty() ? "--staged: " : "--changed-since: ") +

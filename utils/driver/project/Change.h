@@ -57,6 +57,10 @@ public:
   /// Returns false after reporting an error.
   bool read(llvm::StringRef Dir, llvm::StringRef Commit);
 
+  /// Returns the hash of the commit \p Name in the repository that contains \p Dir, or
+  /// an empty string.
+  static std::string findCommit(llvm::StringRef Dir, const std::string &Name);
+
   /// Returns true if one of \p Files is changed or new.
   bool touches(llvm::ArrayRef<std::string> Files) const;
   /// Returns true if \p Source seems to have had other macros in the base commit.

@@ -23,8 +23,6 @@ using namespace llvm;
 
 namespace transver {
 
-namespace {
-
 bool isVendoredPath(StringRef Path) {
   return any_of(split(sys::path::parent_path(Path), '/'), [](StringRef Name) {
     return matchesAny(Name.lower(),
@@ -32,6 +30,8 @@ bool isVendoredPath(StringRef Path) {
                       "extern external externals subprojects");
   });
 }
+
+namespace {
 
 /// Returns \p Dir, or a parent if \p Dir has only the build's description, as
 /// `contrib/cmake` does. The files in \p BuildDir may be generated or downloaded.
@@ -567,6 +567,24 @@ void printPlan(const Project &P, raw_ostream &OS) {
     OS << "not checked: " << join(Parts, ", ") << '\n';
 }
 
+static std::string implementationFlag(const std::string &File) {
+  const std::string Macro =
+      sys::path::extension(File) == ".h"
+          ? implementationMacro(readRegularFile(realPath(File)))
+          : "";
+  return Macro.empty() ? "" : "-D" + Macro;
+}
+
+/// A unit that includes another of the header-only \p Files must not repeat its definitions.
+static void disableOtherImplementations(Compilation &Unit,
+                                        ArrayRef<std::string> Files) {
+  const std::string Own = implementationFlag(Unit.Files[0]);
+  for (const std::string &File : Files)
+    if (const std::string Flag = implementationFlag(File);
+        !Flag.empty() && Flag != Own)
+      erase_if(Unit.ClangFlags, [&](StringRef Each) { return Each == Flag; });
+}
+
 bool argumentsOfUnits(const Compilation &Source, ArrayRef<std::string> Files,
                       std::vector<Compilation> &Each) {
   for (const std::string &File : Files) {
@@ -579,6 +597,7 @@ bool argumentsOfUnits(const Compilation &Source, ArrayRef<std::string> Files,
     for (size_t I = 1, Count = 1; I <= Count; ++I) {
       Compilation &Own = Each.emplace_back(forOneFile(Source, File));
       Own.Configuration = I;
+      disableOtherImplementations(Own, Files);
       if (!useCompileCommands(Own, &Count) || !checkInputFiles(Own))
         return false;
     }
@@ -614,10 +633,8 @@ void enableImplementation(Compilation &Source) {
     if (sys::path::extension(File) != ".h")
       continue;
     Source.ClangFlags.push_back("-xc");
-    if (const std::string Macro =
-            implementationMacro(readRegularFile(realPath(File)));
-        !Macro.empty())
-      Source.ClangFlags.push_back("-D" + Macro);
+    if (const std::string Flag = implementationFlag(File); !Flag.empty())
+      Source.ClangFlags.push_back(Flag);
   }
 }
 

@@ -84,6 +84,9 @@ std::optional<bool> definesMain(const Compilation &Source,
 /// implementation.
 void enableImplementation(Compilation &Source);
 
+/// Returns true if the relative \p Path seems to be in a copy of another project.
+bool isVendoredPath(llvm::StringRef Path);
+
 } // namespace transver
 
 #endif

@@ -53,8 +53,9 @@ struct Counterexample {
   /// For a bug in a library: its stacks, and the public calls that cause it.
   std::vector<CallStack> Stacks;
   std::vector<std::string> Calls;
-  std::string Explanation, Trace; ///< As in Replayed.
-  TRANSVER_FIELDS(Events, Stacks, Calls, Explanation, Trace)
+  std::vector<SourceLine> SimilarPlaces; ///< Of the faults merged into it.
+  std::string Explanation, Trace;        ///< As in Replayed.
+  TRANSVER_FIELDS(Events, Stacks, Calls, SimilarPlaces, Explanation, Trace)
 };
 
 /// Builds the counterexample of \p Run. If the execution did not explain its

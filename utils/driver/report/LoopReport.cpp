@@ -121,6 +121,14 @@ static void printPath(ArrayRef<LoopNote> Path, size_t Limit) {
                  : ""));
 }
 
+std::vector<ListedLoop> mostSuspicious(ArrayRef<ListedLoop> Loops) {
+  std::vector<ListedLoop> First;
+  for (const ListedLoop &Each : Loops)
+    if (isSuspect(*Each.Loop) && First.size() < MaxLoops)
+      First.push_back(Each);
+  return First;
+}
+
 void printLoops(ArrayRef<ListedLoop> Loops, bool IsComplete) {
   const OutputScope Printing;
   size_t Suspects = 0;

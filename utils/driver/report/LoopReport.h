@@ -25,6 +25,8 @@ std::string describeLoop(const LoopResult &L);
 /// Returns the line with the number of loops for each outcome.
 std::string countLoops(llvm::ArrayRef<ListedLoop> Loops);
 
+/// Returns the first few \p Loops that may hang.
+std::vector<ListedLoop> mostSuspicious(llvm::ArrayRef<ListedLoop> Loops);
 /// Prints the first few \p Loops that may hang, or with \p IsComplete all loops, and the
 /// warnings about annotations.
 void printLoops(llvm::ArrayRef<ListedLoop> Loops, bool IsComplete);

@@ -146,7 +146,8 @@ static bool writeFunctionPages(const CheckRequest &Request,
 
 int reportFunctions(const CheckRequest &Request,
                     const std::vector<TargetResult> &All,
-                    FunctionPrinter &Printer, StringRef SourceRoot) {
+                    FunctionPrinter &Printer, StringRef SourceRoot,
+                    ArrayRef<std::string> Unchecked) {
   std::vector<TargetResult> Sorted;
   for (const Status S : {IsFalse, IsUnknown, IsTrue})
     copy_if(All, std::back_inserter(Sorted),
@@ -162,15 +163,18 @@ int reportFunctions(const CheckRequest &Request,
            F.isUnknownFor(UnknownReason::Unsupported);
   };
   const bool HasFailed = !All.empty() && all_of(All, IsUnchecked);
-  if (!writeFormats(Request, Sorted, std::move(JSON), HasFailed) ||
+  if (!writeFormats(Request, Sorted, std::move(JSON),
+                    HasFailed || !Unchecked.empty()) ||
       (Request.Output.NeedsPages &&
        !writeFunctionPages(Request, Sorted, SourceRoot)))
     return IsError;
-  if (All.empty())
-    return IsTrue;
   outs().flush();
-  return HasFailed ? reportErrorStatus("no function was checked")
-                   : Sorted[0].status();
+  for (const std::string &Cause : Unchecked)
+    fail(Cause);
+  if (HasFailed && Unchecked.empty())
+    return reportErrorStatus("no function was checked");
+  const Status Worst = All.empty() ? IsTrue : Sorted[0].status();
+  return Unchecked.empty() ? Worst : IsError;
 }
 
 } // namespace transver

@@ -19,10 +19,12 @@ namespace transver {
 int reportTarget(const CheckRequest &Request, const TargetResult &Target);
 
 /// Likewise for the functions of a library or project, violations first. Their
-/// file names are relative to \p SourceRoot, if that is not empty.
+/// file names are relative to \p SourceRoot, if that is not empty. \p Unchecked
+/// says what should have been checked but was not, which is an error.
 int reportFunctions(const CheckRequest &Request,
                     const std::vector<TargetResult> &All,
-                    FunctionPrinter &Printer, llvm::StringRef SourceRoot = "");
+                    FunctionPrinter &Printer, llvm::StringRef SourceRoot = "",
+                    llvm::ArrayRef<std::string> Unchecked = {});
 
 /// Returns the path for \p Property if the user has asked for \p File. Each of
 /// the default properties gets its own, which ends in `.PROPERTY.Extension`.
@@ -40,7 +42,7 @@ CheckStatuses checksOf(const TargetResult &F);
 /// These return the objects of `--json`, or those that an HTML page shows.
 llvm::json::Object asJSON(const PropertyResult &R, bool IsForPage = false);
 llvm::json::Object asJSON(const TargetResult &Function, bool IsForPage = false);
-/// Returns SARIF 2.1.0, with code flows for violations.
+/// Returns SARIF 2.1.0 that has the findings, with their code flows.
 std::string asSARIF(const CheckRequest &Request,
                     llvm::ArrayRef<TargetResult> All, bool HasFailed = false);
 /// Returns a test suite for each target, with a test case for each property.

@@ -6,6 +6,7 @@
 #include "driver/replay/Steps.h"
 #include "driver/report/LoopReport.h"
 #include "driver/report/Reports.h"
+#include "driver/result/Finding.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
@@ -18,6 +19,7 @@
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
+#include "llvm/Support/xxhash.h"
 
 using namespace llvm;
 
@@ -213,9 +215,16 @@ std::optional<json::Object> failingCall(StringRef Function,
   return std::nullopt;
 }
 
+/// Adds what lets a consumer follow the result \p To from run to run.
+void addIdentity(const FindingName &F, bool IsOld, json::Object &To) {
+  To["partialFingerprints"] =
+      json::Object{{"transver/v1", utohexstr(xxHash64(F.key()))}};
+  To["baselineState"] = IsOld ? "unchanged" : "new";
+}
+
 json::Object violation(const TargetResult &Target, const PropertyResult &V,
                        Rules &Known, Locator &P) {
-  json::Object Found{{"level", V.Confirmed ? "error" : "warning"},
+  json::Object Found{{"level", V.Confirmed && !V.IsOld ? "error" : "warning"},
                      {"properties", propertyBag(V)}};
   std::string Rule = V.Property, Text;
   json::Object Where = P.at(Target.File);
@@ -262,15 +271,11 @@ json::Object violation(const TargetResult &Target, const PropertyResult &V,
 json::Object loopResult(const ListedLoop &Listed, Rules &Known, Locator &P) {
   const LoopResult &L = *Listed.Loop;
   const std::string &Rule = Listed.Function->worst().Property;
-  const bool IsOpen = L.Is == LoopResult::Unknown;
   json::Object Where = P.at(L.Where.File, L.Where.Line, L.Where.Column);
   Where["logicalLocations"] = logicalLocations({"", Listed.Function->Name, 0});
   json::Object Found{{"ruleId", Rule},
                      {"ruleIndex", Known.indexOf(Rule)},
-                     {"kind", IsOpen                        ? "open"
-                              : L.Is == LoopResult::HoldsIf ? "review"
-                              : L.isRanked()                ? "pass"
-                                                            : "notApplicable"},
+                     {"kind", L.Is == LoopResult::Unknown ? "open" : "review"},
                      {"level", "none"},
                      {"message", message(describeLoop(L))},
                      {"locations", json::Array{std::move(Where)}},
@@ -292,32 +297,31 @@ std::string asSARIF(const CheckRequest &Request, ArrayRef<TargetResult> All,
                     bool HasFailed) {
   Locator P;
   Rules Known(Request);
-  json::Array Violations, Others;
-  std::set<std::string> Reported;
-  for (const TargetResult &Target : All) {
-    std::vector<const PropertyResult *> Faults = Target.violations();
-    append_range(Faults, make_pointer_range(Target.Warnings));
-    // Several functions may reach the same violation.
-    for (const PropertyResult *R : Faults)
-      if (Reported.insert(R->Property + R->summary().str()).second)
-        Violations.push_back(violation(Target, *R, Known, P));
-    const std::string Subject = Target.Name.empty() ? "" : Target.Name + ": ";
-    for (const PropertyResult &R : Target.Properties)
-      if (R.S != IsFalse)
-        Others.push_back(json::Object{
-            {"level", R.S == IsError ? "error" : "note"},
-            {"message", message(Subject + R.Property +
-                                (R.S == IsTrue       ? " is proved: "
-                                 : R.isConditional() ? " "
-                                                     : " is unknown: ") +
-                                join(R.noteTexts(), "; "))},
-            {"properties", propertyBag(R)},
-            {"associatedRule",
-             json::Object{{"index", Known.indexOf(R.Property)}}}});
+  const std::string Root = rootOfFindings(".");
+  json::Array Violations, Errors;
+  for (const auto &[Target, R] : distinctFindings(All)) {
+    json::Object Found = violation(*Target, *R, Known, P);
+    addIdentity(findingsOf(*Target, *R, Root)[0], R->IsOld, Found);
+    Violations.push_back(std::move(Found));
   }
-  for (const ListedLoop &Each : rankLoops(All))
-    if (Each.Loop->Is != LoopResult::Violated)
-      Violations.push_back(loopResult(Each, Known, P));
+  for (const TargetResult &Target : All)
+    for (const PropertyResult &R : Target.Properties)
+      if (const int64_t Rule = Known.indexOf(R.Property); R.S == IsError)
+        Errors.push_back(
+            json::Object{{"level", "error"},
+                         {"message", message(join(R.noteTexts(), "; "))},
+                         {"properties", propertyBag(R)},
+                         {"associatedRule", json::Object{{"index", Rule}}}});
+  // A change is not to blame for the loops that were unknown before it.
+  if (Request.ChangedSince.empty())
+    for (const ListedLoop &Each : mostSuspicious(rankLoops(All))) {
+      const LoopNote &Where = Each.Loop->Where;
+      json::Object Found = loopResult(Each, Known, P);
+      addIdentity(FindingName::at({Where.File, Each.Function->Name, Where.Line},
+                                  Each.Function->worst().Property, Root),
+                  /*IsOld=*/false, Found);
+      Violations.push_back(std::move(Found));
+    }
   json::Object Driver{{"name", "TransVer"},
                       {"version", TRANSVER_VERSION},
                       {"semanticVersion", TRANSVER_VERSION},
@@ -328,7 +332,7 @@ std::string asSARIF(const CheckRequest &Request, ArrayRef<TargetResult> All,
       {"originalUriBaseIds", P.directories()},
       {"invocations", json::Array{json::Object{
                           {"executionSuccessful", !HasFailed},
-                          {"toolExecutionNotifications", std::move(Others)}}}},
+                          {"toolExecutionNotifications", std::move(Errors)}}}},
       {"results", std::move(Violations)}};
   json::Value File =
       json::Object{{"$schema", "https://json.schemastore.org/sarif-2.1.0.json"},

@@ -8,6 +8,7 @@
 #include "driver/report/LoopReport.h"
 #include "driver/report/NextStep.h"
 #include "driver/report/Reports.h"
+#include "driver/result/Finding.h"
 #include "driver/support/Defaults.h"
 #include "driver/support/Process.h"
 #include "driver/support/StringUtils.h"
@@ -287,6 +288,18 @@ static void printRemainingWork(ArrayRef<TargetResult> All, bool AreListed) {
          << '\n';
 }
 
+static void printFindingCounts(ArrayRef<TargetResult> All) {
+  size_t Errors = 0, Warnings = 0, Old = 0;
+  for (const auto &[Target, R] : distinctFindings(All))
+    ++(R->IsOld                                ? Old
+       : is_contained(Target->violations(), R) ? Errors
+                                               : Warnings);
+  if (const size_t Total = Errors + Warnings + Old)
+    outs() << countOf(Total, "finding") << ": " << countOf(Errors, "error")
+           << ", " << countOf(Warnings, "warning")
+           << (Old ? ", " + utostr(Old) + " known" : "") << '\n';
+}
+
 void FunctionPrinter::printLoopsOf(const CheckRequest &Request,
                                    ArrayRef<TargetResult> All) {
   if (none_of(All, [](const TargetResult &F) { return F.Loops.has_value(); }))
@@ -331,6 +344,7 @@ void FunctionPrinter::printAll(const CheckRequest &Request,
               "--list functions shows\n";
   if (IsBareMetal)
     outs() << assumed::BareMetal << '\n';
+  printFindingCounts(All);
   outs() << countOf(All.size(), "function") << ": " << Count[IsTrue]
          << " proved, " << (HoldsIf ? utostr(HoldsIf) + " conditional, " : "")
          << Count[IsFalse] << " violated, " << Count[IsUnknown] << " unknown";

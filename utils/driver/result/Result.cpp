@@ -221,6 +221,17 @@ void TargetResult::addViolation(PropertyResult Violation) {
     *Old = std::move(Violation);
 }
 
+void TargetResult::excuseViolations(StringRef Earlier) {
+  Remark Fault = summary();
+  Fault.Text += ", but also in " + Earlier.str();
+  for (const PropertyResult *V : violations()) {
+    Warnings.emplace_back(*V).IsOld = true;
+    Warnings.back().MoreViolations.clear();
+  }
+  for (PropertyResult &R : Properties)
+    R.setUnknown(UnknownReason::OldViolation, Fault);
+}
+
 void TargetResult::setUnknown(UnknownReason Why, const Remark &Note,
                               const std::string &NextStep) {
   if (Properties.empty())

@@ -62,12 +62,12 @@ struct Precondition {
 enum class UnknownReason {
   Unsupported,    ///< No selected engine checks this property of such a target.
   OtherViolation, ///< Checking stopped at another property, or in a callee.
-  OldViolation,   ///< It is violated, but also before the change under review.
-  Unconfirmed,    ///< One prover has a proof, but two are required.
-  Conditional,    ///< It holds if something is true of the program.
-  Undecided,      ///< The engines gave up, or ran out of time.
-  CandidateBug,   ///< A public function needs an inadmissible precondition.
-  NotChecked,     ///< No engine had its turn.
+  OldViolation, ///< It is violated, but also in the baseline or the base commit.
+  Unconfirmed,  ///< One prover has a proof, but two are required.
+  Conditional,  ///< It holds if something is true of the program.
+  Undecided,    ///< The engines gave up, or ran out of time.
+  CandidateBug, ///< A public function needs an inadmissible precondition.
+  NotChecked,   ///< No engine had its turn.
 };
 
 /// The note that goes with UnknownReason::NotChecked at a deadline.
@@ -116,6 +116,7 @@ struct PropertyResult {
   std::string Reproducer;
   std::string Test; ///< The C source of a failing test, or empty.
   std::vector<PropertyResult> MoreViolations; ///< Those at other locations.
+  bool IsOld = false; ///< The baseline or the base commit has it too.
 
   // Neither.
   UnknownReason Reason = UnknownReason::Undecided;
@@ -124,7 +125,7 @@ struct PropertyResult {
   TRANSVER_FIELDS(Property, S, Notes, Engine, Seconds, Sites, IgnoredLines,
                   Tested, Page, Assumes, Conditions, Preconditions,
                   SecondProver, Alarm, Confirmed, Reproducer, Test,
-                  MoreViolations, Reason, NextStep)
+                  MoreViolations, IsOld, Reason, NextStep)
 
   /// Returns the nonempty fields that need no layout of their own.
   std::vector<ResultDetail> details() const;
@@ -166,7 +167,7 @@ struct TargetResult {
   std::string File;
   unsigned Line = 0;
   std::vector<PropertyResult> Properties; ///< Empty before any engine has run.
-  /// Faults that the generated harness may have caused. They decide nothing.
+  /// Faults that are old, or that the generated harness may have caused. They decide nothing.
   std::vector<PropertyResult> Warnings;
 
   // The rest is known only for the functions of a library or project.
@@ -199,6 +200,8 @@ struct TargetResult {
   void addJoint(const PropertyResult &Whole, llvm::ArrayRef<std::string> Names);
   /// Records a violation. It replaces any other verdict on its property.
   void addViolation(PropertyResult Violation);
+  /// Makes the violations warnings, because they are also in \p Earlier.
+  void excuseViolations(llvm::StringRef Earlier);
   /// Makes all properties unknown that are not violated.
   void setUnknown(UnknownReason Why, const Remark &Note,
                   const std::string &NextStep = "");

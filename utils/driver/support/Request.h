@@ -131,7 +131,8 @@ struct CheckRequest : Compilation, Specification, Strategy {
   // These concern only the user's own process, like the paths in Output.
   Clock::time_point Start = Clock::now();
   bool ChecksFunctions = false, IsStaged = false, UsesSlurm = false;
-  std::string ChangedSince, WorkDir, WitnessToValidate;
+  bool RequiresCoverage = false, WritesBaseline = false;
+  std::string ChangedSince, BaselineFile, WorkDir, WitnessToValidate;
 
   Compilation &source() { return *this; }
   const Compilation &source() const { return *this; }
