@@ -157,7 +157,7 @@ std::vector<std::string> findUnchecked(const FunctionQuery &Query,
   if (Query.P->IsWholeBuild)
     if (Files = findUnbuiltFiles(Query); !Files.empty())
       Causes.push_back(abbreviateList(Files) +
-                       ": not checked: the build does not compile this; if "
+                       ": not checked: no checked unit reads this; if "
                        "that is intended, add 'project " +
                        Files[0] + " is ignored' to .transver");
   std::vector<std::string> Untested;
