@@ -198,7 +198,7 @@ int checkProject(const CheckRequest &Request, const Project &P,
   std::vector<std::string> Unchecked;
   if (Reviewed || (Request.WritesBaseline && !Results.empty()))
     Unchecked = findUnchecked(Query, Results);
-  Known.printFixed(All);
+  Known.removeFixed(Query);
   erase_if(All, IsOmitted);
   if (const size_t Missed =
           Reviewed ? printChangedLines(*Reviewed, All, Query.Coverage) : 0;
@@ -214,9 +214,11 @@ int checkProject(const CheckRequest &Request, const Project &P,
   }
   const int Status =
       reportFunctions(Request, Results, Printer, /*SourceRoot=*/"", Unchecked);
-  if (!Request.WritesBaseline || Status >= IsError || stopSignal())
+  if (!Request.WritesBaseline || stopSignal())
     return Status;
-  return Unchecked.empty() && Known.write(Results) ? IsTrue : IsError;
+  if (Status >= IsError)
+    return reportErrorStatus("the baseline is not written");
+  return Known.write(Results) ? IsTrue : IsError;
 }
 
 } // namespace transver

@@ -3,8 +3,11 @@
 
 #include "driver/functions/Gate.h"
 #include "driver/execution/Samples.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/functions/Changed.h"
+#include "driver/support/Defaults.h"
 #include "driver/support/Paths.h"
+#include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
 #include "shared/OwnFiles.h"
 #include "shared/Wildcards.h"
@@ -33,13 +36,11 @@ bool KnownFindings::read(const CheckRequest &Request, const Project &P,
                             StringRef(Root).substr(Reviewed->Root.size()).str()
                       : Root);
   if (Request.WritesBaseline)
-    return (!sys::fs::exists(Path) || isOwnFile(Path) ||
-            reportFailure("refusing to replace '" + Path +
-                          "', which TransVer did not write")) &&
-           checkWritable(Path);
+    return (!sys::fs::exists(Path) || File->read()) && checkWritable(Path);
   if (Request.BaselineFile.empty() && !sys::fs::exists(Path))
     return true;
-  if (!(IsRead = File->read()))
+  noteInput(Path);
+  if (!(IsUsed = File->read()))
     return false;
   if (Reviewed || File->Commit.empty())
     return true;
@@ -56,37 +57,65 @@ bool KnownFindings::read(const CheckRequest &Request, const Project &P,
 }
 
 void KnownFindings::addTo(FunctionQuery &Query) {
-  Query.Known = IsRead ? &*File : nullptr;
+  Query.Known = IsUsed ? &*File : nullptr;
   Query.Earlier = Earlier;
 }
 
-void KnownFindings::printFixed(ArrayRef<CheckedFunction> All) const {
-  if (!IsRead)
+/// Returns true if the run of \p Request looks for violations of \p Property.
+static bool isSought(const CheckRequest &Request, StringRef Property) {
+  if (Request.checksDefaults())
+    return Property == propertyOfFault("null-pointer-use") ||
+           any_of(defaultProperties(),
+                  [&](const DefaultProperty &P) { return P.Name == Property; });
+  return any_of(Request.Properties, [&](const auto &Each) {
+    return !Each.IsAutomaton &&
+           is_contained(partsOfProperty(Each.Name), Property);
+  });
+}
+
+void KnownFindings::removeFixed(const FunctionQuery &Query) {
+  if (!File)
     return;
-  const std::vector<TargetResult> Results(All.begin(), All.end());
+  const std::vector<TargetResult> Results(Query.All.begin(), Query.All.end());
   StringMap<const CheckedFunction *> ByPlace;
-  for (const CheckedFunction &F : All)
+  for (const CheckedFunction &F : Query.All)
     ByPlace[relativeTo(File->Root, F.Reaches[0]->RealFile) + F.Name] = &F;
-  const auto IsEdited = [&](const FunctionBody *Body) {
-    return Earlier &&
-           any_of(Earlier->linesOf(Body->RealFile),
-                  [&](const Lines &Part) { return Part.meets(Body->Range); });
-  };
+  // An old fault at a place that is not listed may be a listed one that has moved.
+  StringSet<> MayHaveMoved;
+  for (const auto &[Target, R] : distinctFindings(Results))
+    for (const FindingName &Each : findingsOf(*Target, *R, File->Root))
+      if (R->IsOld && !File->has(Each))
+        MayHaveMoved.insert(Each.Property);
   for (const FindingName &Each : File->missingFrom(Results)) {
     const CheckedFunction *F = ByPlace.lookup(Each.File + Each.Function);
+    const bool IsChecked =
+        F && F->IsAffected && isSought(Query.Request, Each.Property);
+    const bool IsGone = !Each.hasLine(File->Root);
     // A fuzzer may miss what it has found before, and a proof may need a precondition.
-    if (!Each.hasLine(File->Root) ||
-        (F && F->IsAffected &&
-         ((F->status() == IsTrue && F->preconditions().empty()) ||
-          (F->CoveredPercent > 0u && IsEdited(F->Reaches[0])))))
+    if ((IsGone && !MayHaveMoved.count(Each.Property)) ||
+        (IsChecked && F->status() == IsTrue && F->preconditions().empty())) {
       outs() << "fixed: " << Each.str() << '\n';
-    else if (F && F->IsAffected)
+      File->remove(Each);
+    } else if (IsChecked || IsGone) {
       outs() << "not found again: " << Each.str() << '\n';
+    }
   }
+}
+
+/// Returns true for a C file other than a reproducer or another output.
+static bool isUsersSource(StringRef Path) {
+  return matchesAny(Path, "*.c *.h") && !isOwnFile(Path);
 }
 
 bool KnownFindings::write(ArrayRef<TargetResult> Results) {
   File->Commit = Change::findCommit(File->Root, "HEAD");
+  // The commit would excuse the bugs that these edits have fixed.
+  if (!File->Commit.empty() && SinceCommit.read(File->Root, "HEAD") &&
+      any_of(make_first_range(SinceCommit.Changed), isUsersSource)) {
+    errs() << "transver: warning: some sources are not committed, so the "
+              "baseline names no commit\n";
+    File->Commit.clear();
+  }
   return File->write(Results);
 }
 
@@ -95,7 +124,8 @@ void excuseListedViolations(FunctionQuery &Query) {
   for (CheckedFunction &F : Query.All)
     if (F.status() == IsFalse &&
         all_of(F.violations(), [&](const PropertyResult *V) {
-          return Known.has(findingsOf(F, *V, Known.Root)[0]);
+          return Known.accepts(findingsOf(F, *V, Known.Root)[0],
+                               Query.Reviewed);
         }))
       F.excuseViolations(TheBaseline);
 }
@@ -134,7 +164,7 @@ static std::vector<std::string> findUnbuiltFiles(const FunctionQuery &Query) {
     const std::string Name = relativeTo(P.Root, File),
                       InRules =
                           relativeTo(sys::path::parent_path(RulesFile), File);
-    if (!Read.count(Parts.data()) && matchesAny(Name, "*.c *.h") &&
+    if (!Read.count(Parts.data()) && isUsersSource(File) &&
         sys::path::is_relative(Name) && isOwnCode(Name) &&
         !isVendoredPath(Name) && none_of(Rules.Roles, [&](const auto &Rule) {
           return matchesAny(InRules, Rule.first);

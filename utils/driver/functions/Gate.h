@@ -22,14 +22,14 @@ public:
   bool read(const CheckRequest &Request, const Project &P, Change *Reviewed);
   /// Sets Known and Earlier.
   void addTo(FunctionQuery &Query);
-  /// Prints the listed findings that \p All no longer have.
-  void printFixed(llvm::ArrayRef<CheckedFunction> All) const;
+  /// Prints the listed findings that \p Query has not found, and forgets the fixed ones.
+  void removeFixed(const FunctionQuery &Query);
   /// Records the violations in \p Results. Returns false after reporting an error.
   bool write(llvm::ArrayRef<TargetResult> Results);
 
 private:
   std::optional<Baseline> File;
-  bool IsRead = false;
+  bool IsUsed = false; ///< It exists, and is not being written.
   Change SinceCommit;
   Change *Earlier = nullptr;
 };

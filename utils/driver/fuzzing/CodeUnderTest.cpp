@@ -114,6 +114,17 @@ void removeCopiedTypes(std::vector<std::string> &Declarations) {
   Declarations.insert(Declarations.begin(), Includes.begin(), Includes.end());
 }
 
+/// Returns true if \p Library would check most allocations with one more check, which
+/// may be the one that a change has deleted.
+bool mayHaveLostMajority(const api::Interface &Library) {
+  int64_t Checked = 0, Unchecked = 0;
+  for (const api::Function &F : Library.Functions) {
+    Checked += F.CheckedAllocations;
+    Unchecked += F.UncheckedAllocations;
+  }
+  return Checked && Checked + 1 > Unchecked - 1;
+}
+
 class LibraryLoader {
 public:
   LibraryLoader(const CheckRequest &Request, const Project &P,
@@ -138,6 +149,8 @@ public:
       return std::nullopt;
     }
     L.Harness = std::move(*Plan);
+    if (!ChangedNames.empty())
+      L.Harness.FailsAllocations |= mayHaveLostMajority(L.Interface);
     L.Harness.FailsAllocations =
         Request.MallocMayFail.value_or(L.Harness.FailsAllocations);
     for (const StringRef Flag :

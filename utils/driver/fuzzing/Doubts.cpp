@@ -170,7 +170,8 @@ void Triage::compareWithOwnBuild(LibraryBug &Bug) {
 }
 
 /// Decides which of the faults \p Found of one reproducer the change has caused.
-void Triage::compareWithBase(std::vector<LibraryBug> &Found) {
+/// Returns false if the base commit has not run it.
+bool Triage::compareWithBase(std::vector<LibraryBug> &Found) {
   // Calls that the base commit handles are legal, however unusual they seem. But a
   // change may add an assertion in order to forbid them.
   const auto MayBeRegression = [](const LibraryBug &Bug) {
@@ -183,13 +184,13 @@ void Triage::compareWithBase(std::vector<LibraryBug> &Found) {
         return !Bug.isOld() &&
                (Bug.isCertain() || (IsReview && MayBeRegression(Bug)));
       }))
-    return;
+    return false;
   const std::string Messages = LatestMessages;
   const auto Old = reproduce(Found[0].Trigger, {Earlier, ""});
   // The old program may have rejected a new option before it allocated anything.
   if (isLeakOfProgram(Found[0].Trigger, L.Harness) &&
       Messages != LatestMessages)
-    return;
+    return false;
   std::optional<std::vector<LibraryBug>> Renumbered;
   SourceCache Texts;
   const auto LineOf = [&](const LibraryBug &Bug) {
@@ -228,6 +229,7 @@ void Triage::compareWithBase(std::vector<LibraryBug> &Found) {
         Bug.AlsoIn = Earlier->Base;
     }
   }
+  return Old.has_value();
 }
 
 /// Returns true for an assertion in a function that the harness calls directly,
@@ -245,12 +247,16 @@ void Triage::judge(std::vector<LibraryBug> &Found) {
             (!Graph.isDefined(Bug.Where.Function) ||
              (Bug.Property == "errors" && Bug.Stacks[0].Frames.size() <= 2)));
   });
-  for (LibraryBug &Bug : Found)
-    if (Listed &&
-        Listed->has(FindingName::at(Bug.Where, Bug.Property, Listed->Root)))
-      Bug.AlsoIn = TheBaseline;
-  if (Earlier)
-    compareWithBase(Found);
+  const auto ConsultList = [&](const Change *Reviewed) {
+    for (LibraryBug &Bug : Found)
+      if (Listed &&
+          Listed->accepts(
+              FindingName::at(Bug.Where, Bug.Property, Listed->Root), Reviewed))
+        Bug.AlsoIn = TheBaseline;
+  };
+  ConsultList(IsReview ? Earlier : nullptr);
+  if (Earlier && !compareWithBase(Found))
+    ConsultList(nullptr);
   for (LibraryBug &Bug : Found)
     if (Bug.isError())
       compareWithOwnBuild(Bug);

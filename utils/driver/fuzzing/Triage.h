@@ -104,7 +104,7 @@ private:
   /// Removes the harness's own mistakes from the faults of one reproducer.
   void judge(std::vector<LibraryBug> &Found);
   void compareWithOwnBuild(LibraryBug &Bug);
-  void compareWithBase(std::vector<LibraryBug> &Found);
+  bool compareWithBase(std::vector<LibraryBug> &Found);
 
   // Renumbering.cpp.
   /// Returns the faults of the base commit when the allocation of \p Candidate fails,

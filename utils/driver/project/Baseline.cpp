@@ -4,7 +4,6 @@
 #include "driver/project/Baseline.h"
 #include "driver/support/StringUtils.h"
 #include "shared/TextFile.h"
-#include <set>
 
 using namespace llvm;
 
@@ -13,11 +12,13 @@ namespace transver {
 static constexpr char Version[] = "version 1";
 
 bool Baseline::read() {
-  const auto Text = readTextFile(Path);
-  if (!Text)
+  // readTextFile() would forbid write() to replace it.
+  const auto Bytes = MemoryBuffer::getFile(Path);
+  if (!Bytes)
     return reportFailure("cannot read '" + Path +
-                         "': " + Text.getError().message());
-  const std::vector<TextLine> Lines = contentLines((*Text)->getBuffer());
+                         "': " + Bytes.getError().message());
+  const std::vector<TextLine> Lines =
+      contentLines(cleanText(**Bytes)->getBuffer());
   const auto Expected = [&](const TextLine &Line, const Twine &What) {
     return reportFailure(Path + ":" + Twine(Line.Number) + ": expected " +
                          What + ", not '" + Line.Text + "'");
@@ -39,11 +40,14 @@ bool Baseline::read() {
 }
 
 bool Baseline::write(ArrayRef<TargetResult> All) const {
-  std::set<std::string> Lines;
+  std::map<std::string, FindingName> Merged = Findings;
   for (const TargetResult &Target : All)
     for (const PropertyResult *V : Target.violations())
       for (const FindingName &F : findingsOf(Target, *V, Root))
-        Lines.insert(F.str() + "\n");
+        Merged.insert_or_assign(F.key(), F);
+  std::vector<std::string> Lines;
+  for (const FindingName &F : make_second_range(Merged))
+    Lines.push_back(F.str() + "\n");
   if (!writeFile(Path,
                  "# The known findings, written by TransVer with `transver "
                  "check --write-baseline`.\n# Each is FILE: FUNCTION: "

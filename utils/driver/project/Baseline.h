@@ -11,11 +11,15 @@
 // in the same code, so the list alone would not keep a project green. A fault that is not
 // listed is therefore tried on the commit, as a pull request's are on its base.
 //
+// A change may open a new way to a listed line. So in a review its base commit decides,
+// and the list only if that cannot run the calls, or if the change adds the entry.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_PROJECT_BASELINE_H
 #define TRANSVER_DRIVER_PROJECT_BASELINE_H
 
+#include "driver/project/Change.h"
 #include "driver/result/Finding.h"
 #include <map>
 
@@ -29,10 +33,15 @@ public:
 
   /// Returns false after reporting an error.
   bool read();
-  /// Replaces the file by one with the violations in \p All. Likewise.
+  /// Writes the file with its findings and the violations in \p All. Likewise.
   bool write(llvm::ArrayRef<TargetResult> All) const;
 
   bool has(const FindingName &F) const { return Findings.count(F.key()); }
+  /// Returns true if \p F is known without a look at the base of \p Reviewed, which may be null.
+  bool accepts(const FindingName &F, const Change *Reviewed) const {
+    return has(F) && (!Reviewed || Reviewed->timesAdded(F.str()) > 0);
+  }
+  void remove(const FindingName &F) { Findings.erase(F.key()); }
   /// Returns the listed findings that are neither violations nor warnings in \p All.
   std::vector<FindingName> missingFrom(llvm::ArrayRef<TargetResult> All) const;
 

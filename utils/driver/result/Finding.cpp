@@ -56,7 +56,7 @@ bool FindingName::hasLine(StringRef Root) const {
 }
 
 std::string rootOfFindings(StringRef Dir) {
-  const std::string Start = realPath(Dir);
+  std::string Start = realPath(Dir);
   for (StringRef Each = Start; sys::path::has_relative_path(Each);
        Each = sys::path::parent_path(Each))
     for (const char *Name : {BaselineName, ".transver", ".git"})
