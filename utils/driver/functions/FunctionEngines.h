@@ -13,7 +13,7 @@
 #include "driver/check/ListedUnit.h"
 #include "driver/fuzzing/LineCoverage.h"
 #include "driver/portfolio/TimePolicy.h"
-#include "driver/project/Baseline.h"
+#include "driver/result/Baseline.h"
 
 namespace transver {
 

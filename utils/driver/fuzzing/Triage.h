@@ -13,7 +13,7 @@
 #include "driver/execution/SanitizerLog.h"
 #include "driver/fuzzing/Candidate.h"
 #include "driver/fuzzing/FuzzBuild.h"
-#include "driver/project/Baseline.h"
+#include "driver/result/Baseline.h"
 #include <set>
 
 namespace transver {

@@ -1,7 +1,7 @@
 //===- Baseline.cpp - The findings that a project has accepted ------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "driver/project/Baseline.h"
+#include "driver/result/Baseline.h"
 #include "driver/support/StringUtils.h"
 #include "shared/TextFile.h"
 
