@@ -191,7 +191,7 @@ Lowering::LValue Lowering::lowerMember(const MemberExpr &E, bool IsAccessed) {
 /// Returns true if \p V may be a name that the linker or the library gives to other
 /// variables, as `__start_NAME` is for a section and `__environ` for `environ`. Any
 /// function for dates may also set the variables of the time zone.
-static bool isLinkerSymbol(const VarDecl &V) {
+static bool isSystemVariable(const VarDecl &V) {
   return (compat::startsWith(V.getName(), "__") || V.getName() == "daylight" ||
           V.getName() == "timezone" ||
           has(V.getName(), Trait::HoldsZoneNames)) &&
@@ -212,7 +212,7 @@ Lowering::LValue Lowering::lvalue(const Expr *E, bool IsAccessed) {
       Found = {Location::of(*V), IsAccessed && V->getType()->isScalarType()
                                      ? Found.Address
                                      : addressOf(*V)};
-    if (isLinkerSymbol(*V))
+    if (isSystemVariable(*V))
       Found.Where = Location::anywhere(Location::Reach::Shared);
   } else if (const auto *Member = dyn_cast<MemberExpr>(E)) {
     Found = lowerMember(*Member, IsAccessed);

@@ -16,8 +16,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_PROJECT_BASELINE_H
-#define TRANSVER_DRIVER_PROJECT_BASELINE_H
+#ifndef TRANSVER_DRIVER_RESULT_BASELINE_H
+#define TRANSVER_DRIVER_RESULT_BASELINE_H
 
 #include "driver/project/Change.h"
 #include "driver/result/Finding.h"
@@ -46,7 +46,7 @@ public:
   std::vector<FindingName> missingFrom(llvm::ArrayRef<TargetResult> All) const;
 
   const std::string Path, Root;
-  std::string Commit; ///< Empty if it was recorded outside of git.
+  std::string Commit; ///< Empty if the sources were not committed.
 
 private:
   std::map<std::string, FindingName> Findings;

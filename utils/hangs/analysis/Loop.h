@@ -19,7 +19,7 @@ struct LoopResult {
   uint64_t Bound = 0;
   /// For HangNoProgress: the only way in which the loop can end, if known.
   llvm::StringRef Unless;
-  /// That is an action of another process, which rarely comes.
+  /// Unless names an action of another process, such as killing this one.
   bool AwaitsOutsider = false;
   std::vector<llvm::StringRef> Assumptions; ///< For HangInfinite.
   std::vector<AddressRange> Watched;        ///< See HangReply.
