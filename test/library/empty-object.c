@@ -1,6 +1,6 @@
 // Functions that fail on a new object may need an earlier call. Together they get one warning.
 // RUN: %fuzz --max-runs 3000 --list warnings %s > %t; test $? = 2
-// RUN: grep 'the new object may need another call first' %t && grep -x '1 finding: 0 errors, 1 warning' %t
+// RUN: grep 'the new object may need a call such as machine_push() first' %t && grep -x '1 finding: 0 errors, 1 warning' %t
 #include <stdlib.h>
 struct machine { int top; long *stack; };
 struct machine *machine_new(void) {

@@ -9,6 +9,7 @@
 #include "support/ast/Children.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 
 using namespace clang;
@@ -48,8 +49,16 @@ public:
     const auto *Visibility = Definition.getAttr<VisibilityAttr>();
     F.IsExported =
         Visibility && Visibility->getVisibility() == VisibilityAttr::Default;
-    F.IsHidden = Visibility && !F.IsExported;
-    F.IsDeprecated = Definition.isDeprecated();
+    std::string Comment = commentBefore(*Public).lower();
+    llvm::erase_if(Comment, llvm::isSpace);
+    F.IsHidden = (Visibility && !F.IsExported) ||
+                 matchesAny(Comment, "*@internal* *\\internal* forinternaluse* "
+                                     "*internaluseonly*");
+    F.IsDeprecated =
+        Definition.isDeprecated() ||
+        matchesAny(
+            Comment,
+            "*@deprecated* *\\deprecated* deprecated* *functionisdeprecated*");
     F.IsVariadic = Definition.isVariadic();
     F.Result = describe(Public->getReturnType());
     std::vector<std::string> Declarations;
@@ -142,6 +151,23 @@ private:
       Known->second =
           (llvm::sys::fs::real_path(Name, Path) ? Name : Path.str()).str();
     return Known->second;
+  }
+
+  /// Returns the text of the block comment directly before \p D, or of the last line comment.
+  StringRef commentBefore(const Decl &D) const {
+    const auto [File, Offset] = SM.getDecomposedExpansionLoc(D.getBeginLoc());
+    // The declaration's line may begin with a macro that expands to nothing.
+    StringRef Text = SM.getBufferData(File).take_front(Offset);
+    if (Text.substr(Text.rfind('\n') + 1).contains(';'))
+      return "";
+    Text = Text.take_front(Text.rfind('\n') + 1).drop_back(Text.contains('\n'));
+    StringRef Line = Text.substr(Text.rfind('\n') + 1).trim();
+    if (Line.consume_front("//"))
+      return Line.ltrim("/! ");
+    // A comment after another declaration belongs to that one.
+    if (!compat::endsWith(Line, "*/") || Line.split("/*").first.contains(';'))
+      return "";
+    return Text.rsplit("/*").second.ltrim("*! \t\r\n");
   }
 
   std::vector<std::string> headersOf(const Decl &D) const {

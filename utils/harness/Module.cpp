@@ -5,7 +5,7 @@
 #include "harness/DescribeInterface.h"
 #include "harness/FunctionIndex.h"
 #include "harness/StatedConditions.h"
-#include "harness/api/Harness.h"
+#include "harness/api/Usage.h"
 
 using namespace clang;
 
@@ -24,7 +24,7 @@ bool transverRunModule(Job &J) {
     return true;
   }
   llvm::Expected<api::Harness> Plan =
-      api::planHarness(api::link({std::move(Unit)}));
+      api::planHarness(api::link({std::move(Unit)}), api::Usage());
   if (!Plan)
     return J.fail(toString(Plan.takeError()));
   if (Plan->Steps.empty())

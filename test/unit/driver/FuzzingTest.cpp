@@ -5,9 +5,11 @@
 #include "driver/execution/SanitizerLog.h"
 #include "driver/fuzzing/Candidate.h"
 #include "driver/fuzzing/Seeds.h"
+#include "driver/project/SourceScan.h"
 #include "harness/api/Names.h"
 #include "harness/api/Parameters.h"
 #include "gtest/gtest.h"
+#include <random>
 
 namespace transver {
 namespace {
@@ -76,6 +78,52 @@ TEST(SanitizerLog, AssertionNeedsAnAbort) {
       lastFaultIn(Message +
                   "==1==ERROR: AddressSanitizer: ABRT on 0x1\nSUMMARY: ABRT"),
       "assertion");
+}
+
+std::string callsIn(llvm::StringRef Source) {
+  std::string Text;
+  for (const api::Function &F : scanCalls(Source).Functions) {
+    Text += F.Name + (F.Parameters.empty() ? ":" : "(*):");
+    for (const api::CallSite &Call : F.Calls)
+      Text += " " + Call.Callee;
+    Text += ";";
+  }
+  return Text;
+}
+
+TEST(ScanCalls, FollowsTheOrderOfEvaluation) {
+  EXPECT_EQ(callsIn("int main(int n, char **v) { put(make(), get(1)); }"),
+            "main: make get put;");
+  EXPECT_EQ(callsIn("extern \"C\" { void on(vm *m) { do { aa(); bb(); } } }"),
+            "on(*): aa bb aa bb;");
+}
+
+TEST(ScanCalls, IgnoresWhatIsNoCode) {
+  const char *const Tokens[] = {
+      "int", "table", "[", "]",    "=", "{",      "0", "}", ";", "TEST", "(",
+      "a",   ")",     "{", "push", "(", "create", "(", ")", ")", ";",    "}"};
+  const char *const Gaps[] = {" ", "\r\n", "/* no() { */", "// no() }\n",
+                              "\n#define NO \\\r\n no() {\n"};
+  const char *const Literals[] = {"\"no() \\\" }\"", "'}'", "'\\''", "'\"'"};
+  std::mt19937 Random(1);
+  for (int Round = 0; Round < 200; ++Round) {
+    std::string Source;
+    for (const llvm::StringRef Token : Tokens)
+      Source += Token.str() + Gaps[Random() % std::size(Gaps)] +
+                (Token == ";" ? Literals[Random() % std::size(Literals)] : "");
+    EXPECT_EQ(callsIn(Source), "TEST: create push;") << Source;
+    EXPECT_LE(
+        scanCalls(Source.substr(0, Random() % Source.size())).Functions.size(),
+        1u);
+  }
+}
+
+TEST(Samples, RareWordsDecideWhatIsRelated) {
+  const std::vector<SampleInput> Texts = {
+      {"array push array", ""}, {"Array Slice", ""}, {"array", ""}, {"x", ""}};
+  EXPECT_EQ(findRelated(Texts, "cfun_array_slice", 2),
+            (std::vector<size_t>{1, 2}));
+  EXPECT_TRUE(findRelated(Texts, "", 2).empty());
 }
 
 TEST(Candidate, RejectsEveryTruncatedTrace) {

@@ -61,7 +61,7 @@ static bool writeOSSFuzzProject(const Arguments &Args, const Library &L,
   if (const std::error_code Failure =
           sys::fs::create_directories(Dir + "/seeds"))
     return reportFailure("cannot create '" + Dir + "': " + Failure.message());
-  writeLibrarySeeds(Args, L, Dir + "/seeds");
+  writeLibrarySeeds(Args, L, {Dir + "/seeds", Dir + "/seeds"});
   const std::string Inside = pathBetween(L.Root, realPath(Dir));
   const std::string Comment = "# " + std::string(Signature) + "\n";
   return writeHarness(L.Harness, Dir + "/harness.c") &&

@@ -14,20 +14,17 @@ using namespace llvm;
 
 namespace transver {
 
-static std::string corpusPath(StringRef Dir, StringRef Input) {
-  return (Dir + "/" +
-          toHex(SHA1::hash(arrayRefFromStringRef(Input)), /*LowerCase=*/true))
-      .str();
-}
-
-void writeCorpusFile(StringRef Dir, StringRef Input) {
+std::string writeCorpusFile(StringRef Dir, StringRef Input) {
+  std::string Name =
+      toHex(SHA1::hash(arrayRefFromStringRef(Input)), /*LowerCase=*/true);
   std::error_code Error;
-  raw_fd_ostream OS(corpusPath(Dir, Input), Error, sys::fs::CD_CreateNew);
+  raw_fd_ostream OS((Dir + "/" + Name).str(), Error, sys::fs::CD_CreateNew);
   if (Error)
-    return;
+    return Name;
   OS << Input;
   OS.close();
   OS.clear_error(); // Any bytes are a valid input.
+  return Name;
 }
 
 void CorpusMirror::update() {
@@ -42,10 +39,10 @@ void CorpusMirror::update() {
                               !sys::fs::file_size(File, Size) &&
                               Size <= MaxBytes) {
       const std::string Input = readRegularFile(File);
-      writeCorpusFile(To, Input);
+      const std::string Name = writeCorpusFile(To, Input);
       // An empty file may be about to be written.
       if (!Input.empty())
-        Copies[File] = corpusPath(To, Input);
+        Copies[File] = To + "/" + Name;
     }
   }
   for (const auto &Entry : Stale)

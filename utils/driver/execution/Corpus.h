@@ -17,8 +17,8 @@
 
 namespace transver {
 
-/// Writes \p Input into \p Dir, named by its hash.
-void writeCorpusFile(llvm::StringRef Dir, llvm::StringRef Input);
+/// Writes \p Input into \p Dir, named by its hash, and returns that name.
+std::string writeCorpusFile(llvm::StringRef Dir, llvm::StringRef Input);
 
 /// Adds the inputs in \p From that have at most \p MaxBytes to the corpus \p
 /// To, which is created if necessary. Skips files with an extension.

@@ -10,6 +10,7 @@
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Program.h"
+#include <cmath>
 #include <map>
 
 using namespace llvm;
@@ -177,6 +178,35 @@ std::string projectRoot(ArrayRef<std::string> Files) {
   return Root;
 }
 
+std::vector<size_t> findRelated(ArrayRef<SampleInput> Texts, StringRef Topic,
+                                size_t Count) {
+  constexpr size_t MaxWords = 40;
+  std::map<std::string, std::vector<size_t>> Mentioning;
+  for (const std::string &Word : api::wordsOf(Topic))
+    if (Word.size() > 2 && Mentioning.size() < MaxWords)
+      Mentioning.try_emplace(Word);
+  for (size_t I = 0; I < Texts.size() && !Mentioning.empty(); ++I) {
+    const std::string Text =
+        StringRef(Texts[I].Path + " " + Texts[I].Data).lower();
+    for (auto &[Word, Found] : Mentioning)
+      if (StringRef(Text).contains(Word))
+        Found.push_back(I);
+  }
+  std::map<size_t, double> Scores;
+  for (const auto &[Word, Found] : Mentioning)
+    for (const size_t I : Found)
+      Scores[I] += std::log(double(Texts.size()) / double(Found.size())) *
+                   (api::mentions(Texts[I].Path, Word) ? 2 : 1);
+  std::vector<size_t> Best;
+  append_range(Best, make_first_range(Scores));
+  llvm::sort(Best, [&](size_t A, size_t B) {
+    return std::tuple(-Scores[A], Texts[A].Data.size(), A) <
+           std::tuple(-Scores[B], Texts[B].Data.size(), B);
+  });
+  Best.resize(std::min(Best.size(), Count));
+  return Best;
+}
+
 std::vector<SampleInput> collectSamples(const SampleSearch &Search) {
   SampleCollector Collected{Search};
   if (!Search.Root.empty())
@@ -184,10 +214,15 @@ std::vector<SampleInput> collectSamples(const SampleSearch &Search) {
   std::vector<SampleInput> Samples;
   for (const SampleSet *Set : {&Collected.Corpus, &Collected.Files,
                                &Collected.Paragraphs, &Collected.Literals}) {
-    size_t Index = 0;
+    constexpr size_t MaxOnTopic = 24;
+    std::vector<SampleInput> All;
     for (const auto &[Data, Path] : *Set)
-      if (Index++ % (Set->size() / Search.MaxCount + 1) == 0)
-        Samples.push_back({Data, Path});
+      All.push_back({Data, Path});
+    for (const size_t I : findRelated(All, Search.Topic, MaxOnTopic))
+      All[I].IsOnTopic = true;
+    for (size_t I = 0; I < All.size(); ++I)
+      if (All[I].IsOnTopic || I % (All.size() / Search.MaxCount + 1) == 0)
+        Samples.push_back(std::move(All[I]));
   }
   for (const std::string &Dir : Search.CorpusDirs)
     for (const std::string &File : listDirectory(realPath(Dir)))

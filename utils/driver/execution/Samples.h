@@ -40,13 +40,20 @@ struct SampleSearch {
   /// Limits for each kind of sample: data files, their paragraphs, and literals.
   size_t MaxCount = 400, MaxBytes = 8192;
   bool SplitsText = false; ///< Also take the paragraphs of long text files.
+  std::string Topic;       ///< The samples that best match it are always taken.
 };
 
 struct SampleInput {
   std::string Data;
   std::string
       Path; ///< Relative to the root; empty if it is only part of a file.
+  bool IsOnTopic = false;
 };
+
+/// Returns the indices of up to \p Count of \p Texts that best match the words of
+/// \p Topic, weighted by inverse document frequency. A word in a path counts twice.
+std::vector<size_t> findRelated(llvm::ArrayRef<SampleInput> Texts,
+                                llvm::StringRef Topic, size_t Count);
 
 /// Returns the file in \p Text if that is uuencoded, and otherwise \p Text.
 std::string uudecode(llvm::StringRef Text);

@@ -34,6 +34,15 @@ std::string abridgeLog(StringRef Log) {
   return join(Lines, "\n");
 }
 
+/// Returns \p Doubt without the names and numbers in it.
+std::string kindOfDoubt(StringRef Doubt) {
+  std::string Kind;
+  for (const StringRef Word : split(Doubt, ' '))
+    if (Word.find_first_of("()'_0123456789") == StringRef::npos)
+      Kind += Word;
+  return Kind;
+}
+
 /// One campaign of the fuzzer on the functions of a query.
 class FuzzRun {
 public:
@@ -138,8 +147,10 @@ private:
   /// Prints the errors that are not yet announced, and sums up the warnings.
   void printBugs() {
     std::vector<std::string> Doubtful;
-    std::map<std::string, std::vector<std::string>> Old;
+    std::map<std::string, std::vector<std::string>> Old, ByCause;
     for (const LibraryBug &Bug : Tested.Bugs) {
+      if (!Bug.isCertain() && !Bug.isOld() && !Request.Output.ListsWarnings)
+        ByCause[kindOfDoubt(Bug.Trigger.Doubt)].push_back(Bug.Trigger.Doubt);
       if (!Bug.isError() && !Request.Output.ListsWarnings)
         (Bug.isOld() ? Old[Bug.AlsoIn] : Doubtful)
             .push_back(Bug.Where.Function + "()");
@@ -151,6 +162,9 @@ private:
              << abbreviateList(Doubtful)
              << "; see --list warnings, or the reproducers in "
              << Bugs->directory() << '\n';
+    for (const std::vector<std::string> &Doubts : make_second_range(ByCause))
+      outs() << "  " << Doubts.size() << (Doubts.size() > 1 ? " like: " : ": ")
+             << Doubts[0] << '\n';
     for (const auto &[Earlier, Functions] : Old)
       outs() << countOf(Functions.size(), "bug") << " that " << Earlier
              << " already has, in " << abbreviateList(Functions)

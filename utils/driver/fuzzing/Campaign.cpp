@@ -6,6 +6,7 @@
 #include "driver/execution/LibFuzzer.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/Sanitizers.h"
+#include "driver/fuzzing/ReachingInputs.h"
 #include "driver/fuzzing/Seeds.h"
 #include "driver/fuzzing/Workers.h"
 #include "driver/support/Cache.h"
@@ -68,7 +69,7 @@ public:
                                            (Options.HardDeadline - Start) / 3));
     ProgramSeeds = std::async(std::launch::async, [&] {
       writeEntrySeeds(L, api::EntryKind::Program, Samples, findCommandLines(),
-                      Dir.file("program-seeds"));
+                      {Dir.file("first"), Dir.file("program-seeds")});
       SearchSeconds = secondsSince(Start);
     });
     std::vector<std::string> Logs(Workers.size());
@@ -105,6 +106,9 @@ public:
                              countOf(Count, "possible fault") +
                              "; run again, or use a larger --timelimit");
     Keeper.wait();
+    if (!Options.CorpusDir.empty())
+      keepReachingInputs(Blocks, *State, Build.writable("candidates"),
+                         Options.CorpusDir);
     return std::move(Result);
   }
 
@@ -113,7 +117,7 @@ private:
                                const BlockLines &Blocks) {
     for (const std::string &Path :
          {Build.writable("corpus"), Build.writable("candidates"),
-          Dir.file("seeds"), Dir.file("program-seeds")})
+          Dir.file("first"), Dir.file("seeds"), Dir.file("program-seeds")})
       if (const std::error_code Failure = sys::fs::create_directories(Path))
         return Failure;
     const auto State = std::make_unique<CampaignState>();
@@ -135,14 +139,16 @@ private:
             {reinterpret_cast<const char *>(State.get()), sizeof *State}))
       return Failure;
     Samples = collectEntrySamples(Request, L);
-    writeEntrySeeds(L, api::EntryKind::FuzzTarget, Samples, {},
-                    Dir.file("seeds"));
-    writeLibrarySeeds(Request, L, Dir.file("seeds"));
-    if (!Options.CorpusDir.empty())
+    const SeedDirs Seeds = {Dir.file("first"), Dir.file("seeds")};
+    writeEntrySeeds(L, api::EntryKind::FuzzTarget, Samples, {}, Seeds);
+    writeLibrarySeeds(Request, L, Seeds);
+    if (!Options.CorpusDir.empty()) {
+      copyReachingInputs(Blocks, *State, Options.CorpusDir, Seeds.First);
       for (const std::string &Kept : {Options.CorpusDir, failingInputsDir()}) {
         keepNewestEntries(Kept, MaxKeptInputs);
-        copyCorpus(Kept, Dir.file("seeds"), MaxInputBytes);
+        copyCorpus(Kept, Seeds.Others, MaxInputBytes);
       }
+    }
     return writeWholeFile(Dir.file("dictionary"), makeDictionary(L));
   }
 
@@ -350,9 +356,10 @@ private:
   /// Runs one fuzzer, and returns its output.
   std::string work(size_t Index) const {
     const WorkLimits &Work = Options.Within.Work;
-    LibFuzzerRun Run = {Build.fuzzer(),
-                        {Build.writable("corpus"), Dir.file("seeds")},
-                        MaxInputBytes};
+    LibFuzzerRun Run = {
+        Build.fuzzer(),
+        {Build.writable("corpus"), Dir.file("first"), Dir.file("seeds")},
+        MaxInputBytes};
     if (Workers[Index].Mode == CampaignPrograms) {
       ProgramSeeds.wait();
       Run.Corpora.push_back(Dir.file("program-seeds"));
@@ -369,9 +376,11 @@ private:
                   "-entropic_scale_per_exec_time=1"};
     // libFuzzer's entropic schedule takes time quadratic in the corpus's size.
     // For a change, the worker chooses most inputs anyway.
-    if (L.IsLarge || Options.Reviewed)
+    if (constexpr size_t ManyFunctions = 400;
+        L.Interface.Functions.size() > ManyFunctions || Options.Reviewed)
       Run.Tuning.push_back("-entropic=0");
-    return runFuzzer(Run.command(), Index, "worker" + utostr(Index), End)
+    return runFuzzer(Run.command(), Index, "worker" + utostr(Index), End,
+                     {"TRANSVER_FIRST=" + Dir.file("first")})
         .second;
   }
 

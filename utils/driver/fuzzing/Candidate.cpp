@@ -171,6 +171,12 @@ public:
         return std::nullopt;
       readStep(*S);
     }
+    if (take("causes", 3)) {
+      Result.DependsOnData = number(1);
+      Result.DependsOnNumber = number(2);
+      if (const api::Step *Cure = H.findStep(Words[3]))
+        Result.Cure = Cure->Name;
+    }
     if (take("caller", 1))
       Result.CallAddress = number(1);
     Result.ReachesChange = take("changed", 1);
@@ -237,7 +243,10 @@ private:
   Spelled readBuffer(const api::Draw &D) {
     const int64_t Size = number(1);
     Result.HasGuessedBuffer |=
-        D.Initializer == "tv_element()" && Previous->Products.empty();
+        D.Initializer == "tv_element()" && Previous->Products.empty() &&
+        !api::mentions(D.Name, "key* el* item* entry") &&
+        !api::mentions(Previous->Function,
+                       "add* push* put insert* append prepend enqueue");
     std::string Value = Size ? formatv("calloc(1, {0})", Size).str()
                              : "empty_block()",
                 Brief = D.Field == 'd' ? "\"\"" : "";
@@ -349,7 +358,7 @@ private:
 
   void readStep(const api::Step &S) {
     if (!Rest.split("step ").first.contains("call\n")) {
-      while (!Rest.empty() && !matchesAny(Rest.take_front(4), "step chan end*"))
+      while (!Rest.empty() && !matchesAny(Rest.take_front(4), "step caus end*"))
         Rest = Rest.split('\n').second;
       return;
     }

@@ -11,6 +11,7 @@
 //   call                          the step makes its call
 //   failed SITE N                 the N-th allocation of that call fails
 //   free HANDLE | result HANDLE
+//   causes DATA NUMBER CURE       see runtime/fuzz/library/causes.h
 //   caller ADDRESS                the fault is a call through an invalid pointer
 //   changed                       the execution has reached a changed function
 //   end
@@ -51,8 +52,12 @@ struct FaultCandidate {
   bool IsInChange =
       false; ///< Such a function seems to be among its innermost frames.
   bool HasData = false; ///< It passes a nonempty input.
-  /// It passes made-up bytes for a `void *` without a length, other than to a
-  /// constructor. The library may expect a certain struct there.
+  /// The same calls succeed with other data, or with other numbers.
+  bool DependsOnData = false, DependsOnNumber = false;
+  /// If it is one call on a new object, a step after which that call succeeds.
+  std::string Cure;
+  /// It passes made-up bytes for a `void *` without a length, other than as an
+  /// element or to a constructor. The library may expect a certain struct there.
   bool HasGuessedBuffer = false;
   /// The size of its longest input that seems to be data for a parser.
   size_t ParsedBytes = 0;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "driver/fuzzing/CodeUnderTest.h"
+#include "driver/execution/Samples.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/project/SourceScan.h"
 #include "driver/support/CompileCommands.h"
@@ -10,8 +11,8 @@
 #include "driver/support/Target.h"
 #include "driver/support/Terminal.h"
 #include "harness/api/Names.h"
+#include "harness/api/Overrides.h"
 #include "llvm/Support/Path.h"
-#include <cmath>
 #include <set>
 
 using namespace llvm;
@@ -62,35 +63,17 @@ Library::buildArguments(const std::string &Client,
 
 namespace {
 
-/// Returns the few \p Units that best match the words of \p Names, weighted by
-/// inverse document frequency.
+/// Returns the few \p Units that best match \p Topic.
 std::vector<const ProjectUnit *>
-findRelatedUnits(ArrayRef<const ProjectUnit *> Units,
-                 ArrayRef<std::string> Names) {
-  constexpr size_t MaxWords = 40, MaxUnits = 8;
-  std::map<std::string, std::vector<const ProjectUnit *>> Mentioning;
-  for (const std::string &Word : api::wordsOf(join(Names, " ")))
-    if (Word.size() > 2 && Mentioning.size() < MaxWords)
-      Mentioning.try_emplace(Word);
-  if (Mentioning.empty())
-    return {};
-  for (const ProjectUnit *U : Units) {
-    const std::string Text = StringRef(readTrustedFile(U->file())).lower();
-    for (auto &[Word, Found] : Mentioning)
-      if (StringRef(Text).contains(Word))
-        Found.push_back(U);
-  }
-  std::map<const ProjectUnit *, double> Scores;
-  for (const auto &[Word, Found] : Mentioning)
-    for (const ProjectUnit *U : Found)
-      Scores[U] += std::log(double(Units.size()) / double(Found.size())) *
-                   (api::mentions(sys::path::stem(U->file()), Word) ? 2 : 1);
+findRelatedUnits(ArrayRef<const ProjectUnit *> Units, StringRef Topic) {
+  constexpr size_t MaxUnits = 8;
+  std::vector<SampleInput> Texts;
+  for (const ProjectUnit *U : Topic.empty() ? Units.take_front(0) : Units)
+    Texts.push_back(
+        {readTrustedFile(U->file()), sys::path::stem(U->file()).str()});
   std::vector<const ProjectUnit *> Best;
-  append_range(Best, make_first_range(Scores));
-  llvm::sort(Best, [&](const ProjectUnit *A, const ProjectUnit *B) {
-    return std::tie(Scores[A], A) > std::tie(Scores[B], B);
-  });
-  Best.resize(std::min(Best.size(), MaxUnits));
+  for (const size_t I : findRelated(Texts, Topic, MaxUnits))
+    Best.push_back(Units[I]);
   return Best;
 }
 
@@ -139,11 +122,14 @@ public:
       return Library();
     const bool CallsFunctions =
         !L.namesFuzzTarget() && (P.HasPublicInterface || !IsForSandbox);
+    L.Topic = join(ChangedNames, " ");
+    if (CallsFunctions)
+      readClients();
     Expected<api::Harness> Plan = api::planHarness(
-        L.Interface, !CallsFunctions ? api::CalledFunctions::None
-                     : IsForSandbox && !isSandboxOff()
-                         ? api::CalledFunctions::All
-                         : api::CalledFunctions::Harmless);
+        L.Interface, L.Usage,
+        !CallsFunctions                   ? api::CalledFunctions::None
+        : IsForSandbox && !isSandboxOff() ? api::CalledFunctions::All
+                                          : api::CalledFunctions::Harmless);
     if (!Plan) {
       fail(toString(Plan.takeError()));
       return std::nullopt;
@@ -157,7 +143,6 @@ public:
          selectFlags(P.clientFlags(), "-D*BUILDING* -D*_EXPORTS"))
       L.Harness.PrivateMacros.push_back(
           Flag.drop_front(2).split('=').first.str());
-    readClients(ChangedNames);
     if (IsForSandbox) {
       addEntryPoints();
       enableAssertions();
@@ -215,11 +200,6 @@ private:
              [](const ProjectUnit &U) { return U.Role >= UnitRole::Test; });
     L.Interface = api::link(std::move(Descriptions));
     removeCopiedTypes(L.Interface.Declarations);
-    constexpr size_t MaxSmallLines = 15000;
-    size_t Lines = 0;
-    for (const size_t I : L.unitsFor())
-      Lines += StringRef(readTrustedFile(L.Units[I].file())).count('\n');
-    L.IsLarge = Lines > MaxSmallLines;
     L.Interface.InstalledHeaders = P.InstalledHeaders;
     // The array of such a struct is declared with a token length.
     L.HasExactArrays = none_of(L.Interface.Records, [](const api::Record &R) {
@@ -228,31 +208,70 @@ private:
     });
   }
 
+  /// Reads the text of all code that may show how the library is used. The build need
+  /// not include it, and it may be C++. Returns the programs that do not count, because
+  /// they compile the library's sources themselves.
+  StringSet<> scanClients(const StringSet<> &Public) {
+    constexpr size_t MaxBytes = 1 << 20;
+    std::map<std::string, StringRef> ProgramOf;
+    for (const std::string &File : filesBelow(P.Root))
+      if (const std::string Name = relativeTo(P.Root, File);
+          (matchesAny(Name, "*.c") || isCXXFile(Name)) && isTestName(Name))
+        ProgramOf[realPath(File)];
+    for (const ProjectUnit &U : P.Units)
+      if (U.Role == UnitRole::Program)
+        ProgramOf[realPath(U.file())] = U.Target;
+      else if (U.Role == UnitRole::Test || U.Role == UnitRole::Example ||
+               U.Role == UnitRole::FuzzTarget)
+        ProgramOf[realPath(U.file())];
+    for (const size_t I : L.unitsFor())
+      ProgramOf.erase(realPath(L.Units[I].file()));
+    std::vector<std::pair<StringRef, api::Interface>> Clients;
+    StringSet<> Insiders;
+    for (const auto &[File, Program] : ProgramOf) {
+      Clients.emplace_back(Program, scanCalls(readRegularFile(File, MaxBytes)));
+      if (!Program.empty() &&
+          any_of(Clients.back().second.Functions,
+                 [&](const api::Function &F) { return Public.count(F.Name); }))
+        Insiders.insert(Program);
+    }
+    for (const auto &[Program, Client] : Clients)
+      if (!Insiders.count(Program))
+        L.Usage.addClient(Client, Public, /*IsCompiled=*/false);
+    return Insiders;
+  }
+
   /// Parses the tests, examples and programs that name the most public functions,
   /// or that seem to be about the change. All of them could take longer than the library itself.
-  void readClients(ArrayRef<std::string> ChangedNames) {
-    if (L.Harness.Steps.empty())
+  void readClients() {
+    StringSet<> Public;
+    const api::PublicInterface API(
+        L.Interface, api::headerPatterns(L.Interface.Conventions));
+    for (const api::Function *F : API.Functions)
+      Public.insert(F->Name);
+    if (Public.empty())
       return;
-    std::vector<std::pair<const ProjectUnit *, std::set<const api::Step *>>>
-        Clients;
+    const StringSet<> Insiders = scanClients(Public);
+    std::vector<std::pair<const ProjectUnit *, std::set<StringRef>>> Clients;
     for (const ProjectUnit &U : P.Units) {
       if ((U.Role != UnitRole::Test && U.Role != UnitRole::Program &&
            U.Role != UnitRole::Example) ||
-          isOtherLanguage(U.file()))
+          isOtherLanguage(U.file()) || Insiders.count(U.Target))
         continue;
-      auto &Named =
-          Clients.emplace_back(&U, std::set<const api::Step *>()).second;
+      auto &Named = Clients.emplace_back(&U, std::set<StringRef>()).second;
+      // Unlike scanCalls(), this also sees the calls in macros.
       const std::string Text = readTrustedFile(U.file());
       for (const StringRef Part : split(Text, '('))
-        Named.insert(L.Harness.findStep(Part.rtrim().substr(
-            Part.rtrim().find_last_of(" \t\n!*=,);{") + 1)));
-      Named.erase(nullptr);
+        if (const auto It = Public.find(Part.rtrim().substr(
+                Part.rtrim().find_last_of(" \t\n!*=,);{") + 1));
+            It != Public.end())
+          Named.insert(It->getKey());
     }
     std::vector<const ProjectUnit *> Chosen;
-    DenseMap<const api::Step *, unsigned> Seen;
+    DenseMap<StringRef, unsigned> Seen;
     const auto Gain = [&](const auto &Client) {
       unsigned Sum = 0;
-      for (const api::Step *S : Client.second)
+      for (const StringRef S : Client.second)
         Sum += 64 >> std::min(2 * Seen[S], 8u);
       return Sum;
     };
@@ -263,20 +282,20 @@ private:
       if (!Gain(*Best))
         break;
       Chosen.push_back(Best->first);
-      for (const api::Step *S : std::exchange(Best->second, {}))
+      for (const StringRef S : std::exchange(Best->second, {}))
         ++Seen[S];
     }
     std::vector<const ProjectUnit *> Others;
     for (const auto &[Unit, Named] : Clients)
       if (!Named.empty())
         Others.push_back(Unit);
-    append_range(Chosen, findRelatedUnits(Others, ChangedNames));
+    append_range(Chosen, findRelatedUnits(Others, L.Topic));
     std::vector<api::Interface> Descriptions(Chosen.size());
     inParallel(Chosen.size(), Request.jobs(), [&](size_t I) {
       Descriptions[I] = describe(*Chosen[I]).value_or(api::Interface());
     });
     for (const api::Interface &Client : Descriptions)
-      L.Usage.addClient(Client, L.Harness);
+      L.Usage.addClient(Client, Public, /*IsCompiled=*/true);
   }
 
   void addEntryPoints() {

@@ -27,8 +27,8 @@ struct Library : Project {
   std::string Host;
   /// The flags that switch on the assertions that the build disables.
   std::vector<std::string> AssertionFlags;
-  /// It is so large that some of the guessed conventions are bound to be wrong.
-  bool IsLarge = false;
+  /// The names of the functions and files that a change under review edits.
+  std::string Topic;
   /// No struct seems to be allocated with more room for its last array.
   bool HasExactArrays = true;
 

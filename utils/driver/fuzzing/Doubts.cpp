@@ -19,57 +19,66 @@
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "harness/api/Names.h"
-#include "harness/api/PublicInterface.h"
 
 using namespace llvm;
 
 namespace transver {
 
-/// Returns true if there is evidence that the calls of \p C are legal. Since \p C is
-/// minimal, they succeed with less input, or without the failed allocation.
-static bool seemsLegal(const FaultCandidate &C, const api::Usage &Usage) {
-  constexpr size_t MinParsedBytes = 4, MaxParsingCalls = 4;
-  if (!C.ExtremeArgument.empty() ||
-      (C.HasGuessedBuffer && C.FailedAllocation.empty()))
-    return false;
-  // The harness ignores results, so it may call a parser that has failed or finished.
+/// Returns true if \p C only makes an object, sets it up and gives it input, and that
+/// input or a failed allocation causes the fault. Since \p C is minimal, a long input
+/// is a cause even if the calls cannot be made with ordinary data.
+static bool isCausedByInput(const FaultCandidate &C, const Library &L) {
+  constexpr size_t MinParsedBytes = 4, MaxCalls = 4;
   StringSet<> Called;
-  for (const api::CallSite &Call : C.CallSites)
-    Called.insert(Call.Callee);
-  if (C.CallSites.size() <= MaxParsingCalls &&
-      Called.size() == C.CallSites.size() &&
-      (C.ParsedBytes >= MinParsedBytes || !C.FailedAllocation.empty()))
-    return true;
-  return C.CallSites.size() > 1 && !C.HasData &&
-         Usage.hasExampleOf(C.CallSites);
+  bool HasObjects = false;
+  for (const api::CallSite &Call : C.CallSites) {
+    const api::Step &S = *L.Harness.findStep(Call.Callee);
+    HasObjects |= !S.Needs.empty() && !S.DestroyedType;
+    if (const api::ObjectType &T = L.Harness.Types[S.DestroyedType];
+        S.IsSetup || S.Name == T.Destructor || S.Name == T.InPlaceDestructor)
+      continue;
+    // The harness ignores results, so it may call a parser that has failed or finished.
+    if (!Called.insert(S.Name).second || Called.size() > MaxCalls)
+      return false;
+  }
+  // Given to an object, a number may have to fit its state.
+  return C.DependsOnData || C.ParsedBytes >= MinParsedBytes ||
+         !C.FailedAllocation.empty() ||
+         (C.DependsOnNumber && !HasObjects && Called.size() == 1 &&
+          C.Kind != HangFault);
 }
 
-/// Returns true if \p C is an overflow or a hang that made-up numbers cause, in a
-/// project whose tests show how it is meant to be called.
-static bool needsUnusualNumber(const FaultCandidate &C,
-                               const api::Usage &Usage) {
-  if (Usage.examples().empty())
-    return false;
-  if (C.Kind == ArithmeticFault)
-    return !C.ExtremeArgument.empty();
-  return C.Kind == HangFault && !C.HasData && C.CallSites.size() == 1 &&
-         !C.CallSites[0].Arguments.empty() &&
-         none_of(Usage.examples(), [&](const api::Usage::Sequence &Example) {
-           return any_of(Example, [&](const api::CallSite &Call) {
-             return Call.Callee == C.CallSites[0].Callee;
-           });
-         });
+/// Returns why nothing shows that the calls of \p C are legal, or an empty string.
+static std::string findMissingEvidence(const FaultCandidate &C,
+                                       const Library &L) {
+  // Without any client, all that can be known is whether a call needs an earlier one.
+  if (L.Usage.isEmpty())
+    return "";
+  const std::string &Last = C.CallSites.back().Callee;
+  if (C.HasGuessedBuffer && C.FailedAllocation.empty())
+    return "the harness guessed what a 'void *' points to";
+  if (!C.ExtremeArgument.empty() &&
+      (C.Kind == ArithmeticFault || C.Kind == HangFault))
+    return "no test passes such a number to " + Last + "()";
+  if (C.ExtremeArgument.empty() && isCausedByInput(C, L))
+    return "";
+  // The tests pass, so they know something about the arguments that the harness does not.
+  if (C.Kind == MemoryFault && !C.DependsOnData && !C.DependsOnNumber &&
+      C.FailedAllocation.empty() &&
+      count_if(C.CallSites, [&](const api::CallSite &Call) {
+        return !L.Harness.findStep(Call.Callee)->IsSetup;
+      }) == 1)
+    return "no call of " + Last + "() has succeeded";
+  return L.Usage.findUnseenCall(C.CallSites, L.Harness);
 }
 
-/// Returns true if \p C only passes a new object to a function, as in popping an empty
-/// stack. No input takes part in such a fault.
-static bool usesEmptyObject(const FaultCandidate &C, const api::Harness &H) {
-  return C.Kind == MemoryFault && !C.HasData && C.FailedAllocation.empty() &&
-         C.CallSites.size() == 2 &&
-         api::isConstructorName(C.CallSites[0].Callee) &&
-         C.CallSites[0].Arguments.empty() &&
-         !api::isDestructorName(C.CallSites[1].Callee) &&
-         H.findStep(C.CallSites[1].Callee)->Draws.size() == 1;
+/// Doubts a call that fails on a new object but not after another call, such as
+/// popping an empty stack, unless a test makes it there.
+static void doubtNewObject(FaultCandidate &C, const Library &L) {
+  if (!C.Cure.empty() && C.Doubt.empty() &&
+      (L.Usage.isEmpty() ||
+       !L.Usage.findUnseenCall(C.CallSites, L.Harness).empty()))
+    C.Doubt = "the new object may need a call such as " + C.Cure + "() first";
 }
 
 /// Returns true if \p Bug may be the faithful execution of a script that loops.
@@ -97,18 +106,15 @@ bool Triage::doubtCalls(FaultCandidate &Candidate) const {
   // campaign is aimed at unproved loops, which no input data may keep running.
   const bool MayBeUnusual =
       Candidate.ReachesChange && (IsReview || Candidate.HasData);
-  if (Candidate.Entry.empty() && Candidate.Doubt.empty() && !MayBeUnusual &&
-      !Candidate.CallSites.empty() &&
-      (L.IsLarge ? !seemsLegal(Candidate, L.Usage)
-                 : needsUnusualNumber(Candidate, L.Usage))) {
-    Candidate.IsDoubtSpecific = false;
-    Candidate.Doubt = "no test was seen to call " +
-                      Candidate.CallSites.back().Callee + "() in this way";
+  if (Candidate.Entry.empty() && !Candidate.CallSites.empty() &&
+      !MayBeUnusual) {
+    if (Candidate.Kind == MemoryFault)
+      doubtNewObject(Candidate, L);
+    if (Candidate.Doubt.empty()) {
+      Candidate.Doubt = findMissingEvidence(Candidate, L);
+      Candidate.IsDoubtSpecific = Candidate.Doubt.empty();
+    }
   }
-  if (Candidate.Doubt.empty() && !MayBeUnusual &&
-      usesEmptyObject(Candidate, L.Harness) &&
-      !L.Usage.hasExampleOf(Candidate.CallSites))
-    Candidate.Doubt = "the new object may need another call first";
   if (Candidate.Entry.empty() && Candidate.Kind == AssertionFault) {
     // An assertion on an allocation states that the library does not handle
     // failure.
@@ -136,7 +142,10 @@ void Triage::doubtReport(const SanitizerReport &Fault, bool IsTimeout,
   Bug.MayEnd = IsTimeout || Fault.IsWarning;
 }
 
-void Triage::doubtLocation(LibraryBug &Bug) {
+void Triage::doubtLocation(LibraryBug &Bug) const {
+  // An index that is out of bounds looks like an overflow to the fuzzer.
+  if (Bug.Check == "array-bounds" && !Bug.Trigger.ReachesChange)
+    doubtNewObject(Bug.Trigger, L);
   if (Bug.Trigger.Kind == HangFault && isInInterpreter(Bug))
     Bug.Trigger.Doubt = "the input may be a script that does not terminate";
 }

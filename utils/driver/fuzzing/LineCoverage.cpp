@@ -35,6 +35,15 @@ BlockLines::BlockLines(const std::string &Executable) {
     }
   }
   llvm::sort(Blocks);
+  for (const object::SymbolRef &Symbol : File->getBinary()->symbols()) {
+    const auto Address = expectedToOptional(Symbol.getAddress());
+    const auto Name = expectedToOptional(Symbol.getName());
+    const auto First =
+        Address ? lower_bound(Blocks, std::pair(*Address, 0u)) : Blocks.end();
+    if (Name && !Name->empty() && First != Blocks.end() &&
+        First->first == *Address)
+      Names[First->second] = Name->str();
+  }
   const std::unique_ptr<DWARFContext> Debug =
       DWARFContext::create(*File->getBinary());
   for (const std::unique_ptr<DWARFUnit> &Unit : Debug->compile_units()) {

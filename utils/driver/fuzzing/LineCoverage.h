@@ -13,6 +13,7 @@
 
 #include "driver/project/Change.h"
 #include "runtime/fuzz/library/shared-state.h"
+#include "llvm/ADT/DenseMap.h"
 
 namespace transver {
 
@@ -25,6 +26,10 @@ public:
   /// \p Executable must not be position-independent.
   explicit BlockLines(const std::string &Executable);
 
+  size_t size() const { return EntryOf.size(); }
+  std::string functionOf(unsigned Block) const {
+    return Names.lookup(EntryOf[Block]);
+  }
   LineCoverage coverage(const CampaignState &State) const;
   /// Sets State.Proximity to the lines that \p LinesOf returns for each file.
   void markTargets(
@@ -35,6 +40,7 @@ private:
   /// For each file, pairs of a line and the index of a block.
   std::map<std::string, std::vector<std::pair<unsigned, unsigned>>> Rows;
   std::vector<unsigned> EntryOf; ///< For each block, the first of its function.
+  llvm::DenseMap<unsigned, std::string> Names; ///< Of functions, by that block.
 };
 
 } // namespace transver

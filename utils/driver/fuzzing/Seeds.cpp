@@ -93,41 +93,45 @@ static SampleSearch searchFor(const CheckRequest &Request, const Library &L) {
   SampleSearch Search;
   Search.Root = L.Root;
   Search.CorpusDirs = Request.CorpusDirs;
+  Search.SplitsText = true;
+  Search.Topic = L.Topic;
   for (const std::string &Header : L.Harness.Headers)
     Search.LibraryNames += sys::path::stem(Header).str() + " ";
   return Search;
 }
 
 void writeLibrarySeeds(const CheckRequest &Request, const Library &L,
-                       StringRef Dir) {
+                       const SeedDirs &Dirs) {
   constexpr size_t MaxSeeds = 1600;
   if (L.Harness.Steps.size() == L.EntryUnits.size())
     return;
-  std::vector<std::string> Samples;
-  for (SampleInput &Each : collectSamples(searchFor(Request, L)))
-    Samples.push_back(std::move(Each.Data));
+  const std::vector<SampleInput> Samples =
+      collectSamples(searchFor(Request, L));
   for (const api::Usage::Sequence &Example :
        L.Usage.examples().take_front(MaxSeeds))
-    writeCorpusFile(Dir, encodeExample(L.Harness, Example, "a"));
+    writeCorpusFile(Dirs.Others, encodeExample(L.Harness, Example, "a"));
 
-  const auto Write = [&](const api::Step &S, ArrayRef<std::string> Data) {
+  const auto Write = [&](const api::Step &S, ArrayRef<SampleInput> Data,
+                         bool MayBeFirst) {
     const std::vector<const api::Step *> Calls = L.Harness.sequenceFor(S);
     const ArrayRef<const api::Step *> Setup =
         ArrayRef<const api::Step *>(Calls).drop_back();
-    for (const std::string &Sample : Data) {
-      writeCorpusFile(Dir, encodeCalls(Calls, Sample));
+    for (const SampleInput &Sample : Data) {
+      const StringRef Dir =
+          MayBeFirst ? Dirs.of(Sample) : StringRef(Dirs.Others);
+      writeCorpusFile(Dir, encodeCalls(Calls, Sample.Data));
       // The constructor of a parser may reject the sample as a name or an option.
       if (S.IsParser)
-        writeCorpusFile(Dir,
-                        encodeCalls(Setup, Sample, /*OmitsOptional=*/true) +
-                            encodeCalls(&S, Sample));
+        writeCorpusFile(
+            Dir, encodeCalls(Setup, Sample.Data, /*OmitsOptional=*/true) +
+                     encodeCalls(&S, Sample.Data));
     }
   };
   std::multimap<size_t, const api::Step *, std::greater<>> Readers;
   for (const api::Step &S : L.Harness.Steps) {
     if (S.Entry != api::EntryKind::None)
       continue;
-    Write(S, {"a"});
+    Write(S, SampleInput{"a", ""}, /*MayBeFirst=*/false);
     // Prefer a parser to its wrapper that reads a file, which is slower.
     if (const auto Data =
             find_if(S.Draws, [](const api::Draw &D) { return D.Field == 'd'; });
@@ -138,7 +142,7 @@ void writeLibrarySeeds(const CheckRequest &Request, const Library &L,
   size_t Written = 0;
   for (auto It = Readers.begin(); It != Readers.end() && Written < MaxSeeds;
        ++It, Written += Samples.size())
-    Write(*It->second, Samples);
+    Write(*It->second, Samples, /*MayBeFirst=*/Written <= Samples.size());
 }
 
 std::vector<SampleInput> collectEntrySamples(const CheckRequest &Request,
@@ -146,7 +150,6 @@ std::vector<SampleInput> collectEntrySamples(const CheckRequest &Request,
   SampleSearch Search = searchFor(Request, L);
   Search.MaxCount = 2000;
   Search.MaxBytes = 24 << 10;
-  Search.SplitsText = true;
   return L.EntryUnits.empty() ? std::vector<SampleInput>()
                               : collectSamples(Search);
 }
@@ -189,14 +192,14 @@ void writeProbes(const Library &L, const std::string &Entry,
 void writeEntrySeeds(const Library &L, api::EntryKind Kind,
                      ArrayRef<SampleInput> Samples,
                      const StringMap<std::string> &CommandLines,
-                     StringRef Dir) {
+                     const SeedDirs &Dirs) {
   StringMap<unsigned> WordCounts;
   std::vector<const api::Step *> Steps;
   for (const api::Step &S : L.Harness.Steps)
     if (S.Entry == Kind) {
       for (const std::string &Word : api::wordsOf(S.Function))
         ++WordCounts[Word];
-      writeCorpusFile(Dir, encodeCalls(&S, "@@"));
+      writeCorpusFile(Dirs.Others, encodeCalls(&S, "@@"));
       if (S.Entry == api::EntryKind::FuzzTarget || CommandLines.count(S.Name))
         Steps.push_back(&S);
     }
@@ -211,10 +214,10 @@ void writeEntrySeeds(const Library &L, api::EntryKind Kind,
         std::min(Steps.size(), 1 + Samples.size() * Steps.size() / MaxSeeds);
     for (size_t I = 0; I < Samples.size(); ++I)
       if (const SampleInput &Each = Samples[I];
-          (I + J) % Stride == 0 ||
+          (I + J) % Stride == 0 || Each.IsOnTopic ||
           (!Each.Path.empty() && (Own.empty() || Steps.size() <= 2 ||
                                   api::mentions(Each.Path, join(Own, " ")))))
-        writeCorpusFile(Dir, encodeCall(S, [&](const api::Draw &D) {
+        writeCorpusFile(Dirs.of(Each), encodeCall(S, [&](const api::Draw &D) {
                           return std::pair(0,
                                            &D == S.Draws.data()
                                                ? Each.Data

@@ -6,6 +6,9 @@
 // given to the programs and to the fuzz targets whose names fit its path. The
 // sequences of calls in the tests are seeds as well.
 //
+// An interpreter may need the whole time limit for its seeds. So those that mention
+// what a change edits go into a directory whose inputs run before all others.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_FUZZING_SEEDS_H
@@ -16,9 +19,17 @@
 
 namespace transver {
 
-/// Writes seeds for the generated calls of \p L into the existing directory \p Dir.
+/// Existing directories.
+struct SeedDirs {
+  std::string First, Others;
+  llvm::StringRef of(const SampleInput &Sample) const {
+    return Sample.IsOnTopic ? First : Others;
+  }
+};
+
+/// Writes seeds for the generated calls of \p L.
 void writeLibrarySeeds(const CheckRequest &Request, const Library &L,
-                       llvm::StringRef Dir);
+                       const SeedDirs &Dirs);
 
 /// Returns the samples for the fuzz targets and programs of \p L.
 std::vector<SampleInput> collectEntrySamples(const CheckRequest &Request,
@@ -29,12 +40,12 @@ std::vector<SampleInput> collectEntrySamples(const CheckRequest &Request,
 void writeProbes(const Library &L, const std::string &Entry,
                  llvm::ArrayRef<SampleInput> Samples, const std::string &Dir);
 
-/// Writes seeds for the entry points of \p Kind into \p Dir. \p CommandLines has
+/// Writes seeds for the entry points of \p Kind. \p CommandLines has
 /// the arguments, by step, of the programs that are known to read input.
 void writeEntrySeeds(const Library &L, api::EntryKind Kind,
                      llvm::ArrayRef<SampleInput> Samples,
                      const llvm::StringMap<std::string> &CommandLines,
-                     llvm::StringRef Dir);
+                     const SeedDirs &Dirs);
 
 /// Returns the project's dictionaries and the keywords of its sources, in
 /// libFuzzer's syntax.

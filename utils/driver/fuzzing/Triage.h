@@ -100,7 +100,7 @@ private:
   bool doubtCalls(FaultCandidate &Candidate) const;
   static void doubtReport(const SanitizerReport &Fault, bool IsTimeout,
                           LibraryBug &Bug);
-  static void doubtLocation(LibraryBug &Bug);
+  void doubtLocation(LibraryBug &Bug) const;
   /// Removes the harness's own mistakes from the faults of one reproducer.
   void judge(std::vector<LibraryBug> &Found);
   void compareWithOwnBuild(LibraryBug &Bug);

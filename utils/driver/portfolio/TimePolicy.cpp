@@ -89,6 +89,8 @@ constexpr double EntryFuzzerShare = 0.25;
 /// last part to the provers.
 constexpr size_t MaxSmallLibrary = 150;
 constexpr double LateHandoverShare = 0.25;
+/// The same for a change, of whose time the fuzzer gets at least three quarters.
+constexpr double ChangeHandoverShare = 0.1;
 /// Most functions need far less, so each may have more than an equal share.
 constexpr double UsualFunctionSeconds = 20, MinFunctionShare = 1.0 / 15;
 /// Cleaning up and writing the reports take time in proportion to the project.
@@ -213,8 +215,10 @@ FunctionDeadlines planLibrary(const LibraryWorkload &Work, double Seconds,
   Plan.Loops = Start + durationOf(Work.IsFuzzed ? LoopsShare * Left : Left);
   if (Work.HasExplicitLimit || Work.Functions > MaxSmallLibrary)
     Plan.EarliestHandover =
-        Plan.Fuzzer -
-        durationOf(std::max(UsualFunctionSeconds, LateHandoverShare * Left));
+        Plan.Fuzzer - durationOf(Work.IsChange
+                                     ? ChangeHandoverShare * Left
+                                     : std::max(UsualFunctionSeconds,
+                                                LateHandoverShare * Left));
   Plan.SecondsPerFunction =
       std::max(std::min(UsualFunctionSeconds,
                         Seconds / std::clamp<size_t>(Work.Affected, 1, 3)),

@@ -49,7 +49,81 @@ std::vector<Directive> directivesIn(StringRef Source) {
   return All;
 }
 
+/// Consumes an identifier, a number or another character. Skips comments, literals
+/// and directives. Returns an empty string at the end.
+StringRef takeToken(StringRef &Text) {
+  const auto SkipTo = [&](StringRef Ends) {
+    size_t I = 1;
+    while (I < Text.size() && !Ends.contains(Text[I]))
+      I += Text[I] != '\\' ? 1 : Text.substr(I + 1, 2) == "\r\n" ? 3 : 2;
+    Text = Text.substr(I + 1);
+  };
+  while (!(Text = Text.ltrim()).empty())
+    if (Text.consume_front("/*"))
+      Text = Text.split("*/").second;
+    else if (Text[0] == '#' || Text.take_front(2) == "//")
+      SkipTo("\n");
+    else if (Text[0] == '"' || Text[0] == '\'')
+      SkipTo(Text[0] == '"' ? "\"\n" : "'\n");
+    else
+      break;
+  const StringRef Token = Text.take_front(
+      std::max<size_t>(1, Text.take_while(isIdentifierChar).size()));
+  Text = Text.drop_front(Token.size());
+  return Token;
+}
+
+/// Consumes the rest of a function's body, and adds its calls to \p F.
+void scanBody(StringRef &Text, api::Function &F) {
+  constexpr size_t MaxRepeatedCalls = 16;
+  std::vector<StringRef> Pending;
+  std::vector<size_t> LoopStarts = {SIZE_MAX};
+  bool IsLoopNext = false;
+  for (StringRef Token, Last;
+       !LoopStarts.empty() && !(Token = takeToken(Text)).empty();
+       Last = Token) {
+    if (Token == "(") {
+      Pending.push_back(Last);
+    } else if (Token == ")" && !Pending.empty()) {
+      IsLoopNext = Pending.back() == "for" || Pending.back() == "while";
+      if (Pending.back().size() > 1)
+        F.Calls.push_back({Pending.back().str(), {}});
+      Pending.pop_back();
+    } else if (Token == "{") {
+      LoopStarts.push_back(Last == "do" || (Last == ")" && IsLoopNext)
+                               ? F.Calls.size()
+                               : SIZE_MAX);
+    } else if (Token == "}") {
+      if (const size_t Start = LoopStarts.back(), End = F.Calls.size();
+          Start < End && End - Start <= MaxRepeatedCalls)
+        for (size_t I = Start; I < End; ++I)
+          F.Calls.push_back(F.Calls[I]);
+      LoopStarts.pop_back();
+    }
+  }
+}
+
 } // namespace
+
+api::Interface scanCalls(StringRef Source) {
+  api::Interface Unit;
+  api::Function F;
+  for (StringRef Token, Last; !(Token = takeToken(Source)).empty();
+       Last = Token) {
+    if (Token == "(" && F.Name.empty()) {
+      F.Name = Last.str();
+    } else if (Token == "*" && !F.Name.empty() &&
+               !matchesAny(Last, "char void *int8_t const") && Last != "*") {
+      F.Parameters = {{"", {api::TypeKind::Pointer}}};
+      F.Parameters[0].Ty.Parts = {{api::TypeKind::Record}};
+    } else if (Token == "{" && Last == ")") {
+      scanBody(Source, Unit.Functions.emplace_back(std::exchange(F, {})));
+    } else if (Token == ";" || Token == "{") {
+      F = {};
+    }
+  }
+  return Unit;
+}
 
 bool mayDefine(StringRef Source, StringRef Function) {
   for (size_t At = 0; (At = Source.find(Function, At)) != StringRef::npos;

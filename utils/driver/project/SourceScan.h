@@ -10,7 +10,7 @@
 #ifndef TRANSVER_DRIVER_PROJECT_SOURCESCAN_H
 #define TRANSVER_DRIVER_PROJECT_SOURCESCAN_H
 
-#include "llvm/ADT/StringRef.h"
+#include "harness/api/Interface.h"
 #include <string>
 #include <vector>
 
@@ -32,6 +32,11 @@ std::vector<std::string> requiredMacros(llvm::StringRef Source);
 ///   #ifdef CHECKED
 ///   #define require(c) assert(c)
 std::vector<std::string> assertionSwitches(llvm::StringRef Source);
+
+/// Returns the functions of the C or C++ code \p Source with the names that they
+/// call. The body of a loop counts twice. A function that takes a pointer to a
+/// struct has one such parameter, and all else is empty.
+api::Interface scanCalls(llvm::StringRef Source);
 
 } // namespace transver
 

@@ -205,24 +205,29 @@ std::string touchBuffers(ArrayRef<Type> Parts) {
 std::string defineCallback(const Variable &Callback,
                            ArrayRef<Variable> Siblings, Harness &H) {
   const Type &Signature = pointee(Callback.Ty);
-  std::vector<std::string> Parameters;
-  for (const Type &T : drop_begin(Signature.Parts))
-    Parameters.push_back(
-        declare(T.Spelling, "p" + utostr(Parameters.size() + 1)));
-  if (Parameters.empty() || Signature.IsVariadic)
-    Parameters.push_back(Parameters.empty() ? "void" : "...");
   const auto [Purpose, Expression] = implementCallback(Callback, Siblings);
-  // The callbacks that use these definitions have names that sort after them.
-  if (StringRef(Expression).contains("callback_consume"))
-    H.Callbacks["callback_feed"] = CallbackInput;
-  if (StringRef(Expression).contains("callback_status"))
-    H.Callbacks["callback_status"] = "static int callback_status;\n";
   const std::string Body =
       touchBuffers(Signature.Parts) +
       (Expression.empty()
            ? ""
            : (Signature.Parts[0].Kind == TypeKind::Void ? " " : " return ") +
                  Expression + "; ");
+  return addCallback(Signature, Purpose, Body, H);
+}
+
+std::string addCallback(const Type &Signature, StringRef Purpose,
+                        StringRef Body, Harness &H) {
+  std::vector<std::string> Parameters;
+  for (const Type &T : drop_begin(Signature.Parts))
+    Parameters.push_back(
+        declare(T.Spelling, "p" + utostr(Parameters.size() + 1)));
+  if (Parameters.empty() || Signature.IsVariadic)
+    Parameters.push_back(Parameters.empty() ? "void" : "...");
+  // These keys sort before the callbacks that need the definitions.
+  if (readsInput(Body))
+    H.Callbacks["callback_feed"] = CallbackInput;
+  if (Body.contains("callback_status"))
+    H.Callbacks["callback_"] = "static int callback_status;\n";
   for (unsigned Number = 1;; ++Number) {
     std::string Name =
         "callback_" + Purpose.str() + (Number > 1 ? utostr(Number) : "");
@@ -230,7 +235,7 @@ std::string defineCallback(const Variable &Callback,
         "static " +
         declare(Signature.Parts[0].Spelling,
                 Name + "(" + join(Parameters, ", ") + ")") +
-        " {" + Body + "}\n";
+        " {" + Body.str() + "}\n";
     if (H.Callbacks.insert({Name, Definition}).first->second == Definition)
       return Name;
   }

@@ -20,6 +20,16 @@ namespace transver::api {
 std::string defineCallback(const Variable &Callback,
                            llvm::ArrayRef<Variable> Siblings, Harness &H);
 
+/// Likewise for the statements \p Body, in which the parameters are p1, p2 and so
+/// on. \p Purpose becomes part of the name.
+std::string addCallback(const Type &Signature, llvm::StringRef Purpose,
+                        llvm::StringRef Body, Harness &H);
+
+/// Returns true if \p Code needs the data that callback_feed() provides.
+inline bool readsInput(llvm::StringRef Code) {
+  return Code.contains("callback_consume") || Code.contains("callback_input");
+}
+
 } // namespace transver::api
 
 #endif

@@ -46,8 +46,8 @@ struct Convention {
   std::vector<llvm::StringRef> Flags = {};
   /// The index of the parameter with the role Extent.
   std::optional<size_t> Extent = {};
-  /// The value of a Constant, the bounds `LEAST, MOST` of a Number, or the
-  /// function through which a Descriptor is passed.
+  /// The value of a Constant, the bounds `LEAST, MOST` of a Number, the
+  /// function through which a Descriptor is passed, or a special Callback.
   std::string Text = {};
 
   bool has(llvm::StringRef Flag) const {

@@ -73,6 +73,7 @@ struct Step {
   bool KeepsResult = false; ///< The result is a pointer, but not to an object.
   std::vector<Product> Products;
   std::vector<unsigned> Needs; ///< The types of the objects that it draws.
+  unsigned DestroyedType = 0; ///< Of the object whose lifetime it ends, if any.
   bool IsSetup = false, IsStateful = false, StoresGlobalPointers = false;
   bool ModifiesObjects = false;
   /// If it takes data, the number of functions that this data may reach.
@@ -82,6 +83,11 @@ struct Step {
   bool NeedsPosition = false;
   /// If not empty, why the step may break a rule that the library relies on.
   std::string Doubt;
+
+  /// Returns true if it needs no earlier step, and prepares later ones.
+  bool startsAfresh() const {
+    return IsSetup || (Needs.empty() && !Products.empty());
+  }
 };
 
 struct ObjectType {
@@ -125,10 +131,12 @@ enum class CalledFunctions {
   All       ///< For a harness that runs only in the sandbox.
 };
 
-/// Plans a harness for the linked \p Library. Fails if one of the user's
+class Usage;
+
+/// Plans a harness for the linked \p Library, which \p Clients use. Fails if one of the user's
 /// conventions is invalid. The result may have no steps.
 llvm::Expected<Harness>
-planHarness(const Interface &Library,
+planHarness(const Interface &Library, const Usage &Clients,
             CalledFunctions Called = CalledFunctions::Harmless);
 
 /// Returns the error message for a harness without steps.

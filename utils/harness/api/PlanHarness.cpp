@@ -1,7 +1,7 @@
 //===- PlanHarness.cpp - Choosing the steps of a harness ------------------===//
 // SPDX-License-Identifier: Apache-2.0
 
-#include "harness/api/Harness.h"
+#include "harness/api/ChildParser.h"
 #include "harness/api/Names.h"
 #include "harness/api/Overrides.h"
 #include "harness/api/StepBuilder.h"
@@ -68,8 +68,9 @@ std::string defineInterceptors(const Interface &Library) {
 
 class HarnessPlanner {
 public:
-  HarnessPlanner(const Interface &Library, CalledFunctions Called)
-      : Library(Library), Called(Called),
+  HarnessPlanner(const Interface &Library, const Usage &Clients,
+                 CalledFunctions Called)
+      : Library(Library), Clients(Clients), Called(Called),
         API(Library, headerPatterns(Library.Conventions)), Graph(Library) {}
 
   Expected<Harness> run() {
@@ -152,6 +153,8 @@ private:
     for (Convention &C : Call.Parameters)
       if (C.R == Role::Descriptor)
         C.Text = defineChannelFor(F);
+      else if (C.R == Role::Callback)
+        C.Text = defineChildParser(F, *C.Var, API, Clients, H);
     H.Steps.push_back(StepBuilder(F, Call, API, H).buildCall());
     for (const Convention &C : Call.Parameters)
       if (C.has("TV_DESTROYED"))
@@ -210,14 +213,15 @@ private:
     return "";
   }
 
-  /// Makes \p F the destructor of the type of \p C, unless it has a simpler
-  /// one.
+  /// Makes \p F the destructor of the type of \p C, unless the clients
+  /// prefer another, or it has a simpler one.
   void considerDestructor(const Function &F, const Convention &C) {
     const std::string Name =
         API.objectName(C.R == Role::Object ? C.Var->Ty : pointee(C.Var->Ty));
     const bool Frees = C.has("TV_FREED");
     const auto Improve = [&](std::string &Best) {
-      Ranks[F.Name] = {!Frees, F.Parameters.size(), wordsOf(F.Name).size()};
+      Ranks[F.Name] = {!Clients.calls(F.Name), !Frees, F.Parameters.size(),
+                       wordsOf(F.Name).size()};
       if (Best.empty() || Ranks[F.Name] < Ranks[Best])
         Best = F.Name;
     };
@@ -332,20 +336,21 @@ private:
   }
 
   const Interface &Library;
+  const Usage &Clients;
   const CalledFunctions Called;
   const PublicInterface API;
   const CallGraph Graph;
   Harness H;
   StringSet<> AppliedRules;
   /// Orders the destructors of a type; the least is preferred.
-  StringMap<std::tuple<bool, size_t, size_t>> Ranks;
+  StringMap<std::tuple<bool, bool, size_t, size_t>> Ranks;
 };
 
 } // namespace
 
-Expected<Harness> planHarness(const Interface &Library,
+Expected<Harness> planHarness(const Interface &Library, const Usage &Clients,
                               CalledFunctions Called) {
-  return HarnessPlanner(Library, Called).run();
+  return HarnessPlanner(Library, Clients, Called).run();
 }
 
 } // namespace transver::api

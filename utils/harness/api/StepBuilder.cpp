@@ -116,6 +116,8 @@ std::string StepBuilder::drawObject(const Convention &C) {
        (API.hasConstructor(Name) || API.findRecord(Name))))
     S.Needs.push_back(Index);
   S.ModifiesObjects |= C.has("TV_MODIFIED") || C.has("TV_DESTROYED");
+  if (C.has("TV_DESTROYED"))
+    S.DestroyedType = Index;
   std::string Object = draw(
       Draw::Kind::Object, C.Var->Name, pointerSpelling(T),
       "tv_object(TYPE_" + H.Types[Index].Name + ", " + flagsOf(C) + ")", 'o');
@@ -276,16 +278,15 @@ std::string StepBuilder::drawNumber(const Convention &C) {
 }
 
 std::string StepBuilder::drawCallback(const Convention &C) {
-  std::string Name = defineCallback(*C.Var, F.Parameters, H);
-  const auto IsFirstUserOf = [&](StringRef Global) {
-    return StringRef(H.Callbacks[Name]).contains(Global) &&
-           Taken.insert(Global).second;
-  };
-  if (IsFirstUserOf("callback_status"))
+  std::string Name =
+      C.Text.empty() ? defineCallback(*C.Var, F.Parameters, H) : C.Text;
+  const StringRef Definition = H.Callbacks[Name];
+  if (Definition.contains("callback_status") &&
+      Taken.insert("callback_status").second)
     S.Setup.push_back("callback_status = " + draw(Draw::Kind::Number, "status",
                                                   "int @", "tv_integer(0, 1)",
                                                   'i'));
-  if (IsFirstUserOf("callback_consume")) {
+  if (readsInput(Definition) && Taken.insert("callback_input").second) {
     const std::string Data =
         draw(Draw::Kind::Buffer, "stream", "char *@", "tv_input(1, 0)", 'd');
     S.Setup.push_back(

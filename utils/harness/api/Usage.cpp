@@ -14,42 +14,55 @@ namespace transver::api {
 /// The number of examples that make a rule.
 static constexpr unsigned MinSupport = 3;
 
-void Usage::addClient(const Interface &Client, const Harness &H) {
+void Usage::addClient(const Interface &Client, const StringSet<> &Public,
+                      bool IsCompiled) {
   constexpr size_t MaxCalls = 200, MaxDepth = 2;
   StringMap<const Function *> Local;
-  for (const Function &F : Client.Functions)
+  StringSet<> LibraryFiles; // A test may include the library's sources.
+  for (const Function &F : Client.Functions) {
     Local[F.Name] = &F;
-  const auto IsPublic = [&](const CallSite &Call) {
-    return H.findStep(Call.Callee) || H.Skipped.count(Call.Callee);
-  };
-  const std::function<void(const Function &, size_t)> Append =
-      [&](const Function &F, size_t Depth) {
-        for (const CallSite &Call :
-             ArrayRef<CallSite>(F.Calls).take_front(MaxCalls))
-          if (IsPublic(Call))
-            Examples.back().push_back(Call);
+    if (Public.count(F.Name))
+      LibraryFiles.insert(F.File);
+  }
+  const std::function<void(const Function &, size_t, Sequence &)> Append =
+      [&](const Function &F, size_t Depth, Sequence &To) {
+        for (const CallSite &Call : F.Calls)
+          if (Public.count(Call.Callee))
+            To.push_back(Call);
           else if (Local.count(Call.Callee) && Depth < MaxDepth &&
-                   Examples.back().size() < MaxCalls)
-            Append(*Local[Call.Callee], Depth + 1);
+                   To.size() < MaxCalls)
+            Append(*Local[Call.Callee], Depth + 1, To);
       };
   for (const Function &F : Client.Functions) {
     for (const CallSite &Call : F.Calls) {
-      if (!IsPublic(Call))
+      if (!IsCompiled || !Public.count(Call.Callee))
         continue;
       Callers[Call.Callee].insert(F.Name);
       for (StringRef Argument : Call.Arguments)
-        if (Argument.consume_front("&"))
+        if (Argument.consume_front("&")) {
           Callbacks.insert(Argument);
+          if (const Function *Body = Local.lookup(Argument))
+            Append(*Body, 0, CallbackBodies[Call.Callee].emplace_back());
+        }
     }
-    // A function with a parameter usually continues what its caller has begun.
-    if (H.findStep(F.Name) || any_of(F.Parameters, [](const Variable &P) {
-          return pointsTo(P.Ty, TypeKind::Record);
-        }))
+    Sequence Calls;
+    if (!Public.count(F.Name))
+      Append(F, 0, Calls);
+    if (Calls.empty())
       continue;
-    Examples.emplace_back();
-    Append(F, 0);
-    if (Examples.back().empty())
-      Examples.pop_back();
+    // A function with a parameter usually continues what its caller has begun.
+    const bool IsContinued = any_of(F.Parameters, [](const Variable &P) {
+      return pointsTo(P.Ty, TypeKind::Record);
+    });
+    if (!LibraryFiles.count(F.File)) {
+      Fragments.push_back({{}, IsContinued});
+      for (const CallSite &Call : Calls)
+        Fragments.back().Calls.push_back(
+            Called.insert(Call.Callee).first->getKey());
+    }
+    Calls.resize(std::min(Calls.size(), MaxCalls));
+    if (IsCompiled && !IsContinued)
+      Examples.push_back(std::move(Calls));
   }
 }
 
@@ -121,14 +134,49 @@ std::string Usage::findDeviation(const Sequence &Calls) const {
   return "";
 }
 
-bool Usage::hasExampleOf(const Sequence &Calls) const {
-  return any_of(Examples, [&](const Sequence &Example) {
-    return Calls.size() <= Example.size() &&
-           std::equal(Calls.begin(), Calls.end(), Example.begin(),
-                      [](const CallSite &A, const CallSite &B) {
-                        return A.Callee == B.Callee;
-                      });
+bool Usage::hasPair(const Step &First, const Step &Second,
+                    const Harness &H) const {
+  const auto IsFirst = [&](const Fragment &F, size_t End) {
+    bool HasOwnObject = false;
+    for (const StringRef Name :
+         reverse(ArrayRef<StringRef>(F.Calls).take_front(End))) {
+      if (Name == First.Name)
+        return true;
+      const Step *Between = H.findStep(Name);
+      if (!Between || (!Between->startsAfresh() &&
+                       (Between->ModifiesObjects || Between->IsStateful)))
+        return false;
+      HasOwnObject |= Between->startsAfresh();
+    }
+    // A test may get its object from a fixture.
+    return First.startsAfresh() && !F.IsContinued && !HasOwnObject;
+  };
+  return any_of(Fragments, [&](const Fragment &F) {
+    for (size_t I = 0; I < F.Calls.size(); ++I)
+      if (F.Calls[I] == Second.Name && IsFirst(F, I))
+        return true;
+    return false;
   });
+}
+
+std::string Usage::findUnseenCall(const Sequence &Calls,
+                                  const Harness &H) const {
+  const Step *Previous = nullptr;
+  for (const CallSite &Call : Calls) {
+    const Step &S = *H.findStep(Call.Callee);
+    if (S.Function.empty() || S.IsSetup)
+      continue;
+    if (!calls(S.Name))
+      return "no test calls " + S.Name + "()";
+    if (S.DestroyedType)
+      continue;
+    // Loops are not seen. Only a parser is likely to have a last call.
+    if (Previous && !S.startsAfresh() && (Previous != &S || S.IsParser) &&
+        !hasPair(*Previous, S, H))
+      return "no test calls " + S.Name + "() after " + Previous->Name + "()";
+    Previous = &S;
+  }
+  return "";
 }
 
 } // namespace transver::api

@@ -17,6 +17,7 @@ struct outcome outcome;
 struct tv_comparison_log comparisons;
 unsigned chosen;
 
+static const struct tv_sequence *running;
 static struct execution_options current;
 static int null_device = -1, finds_leaks;
 static unsigned choices_until_yes;
@@ -193,6 +194,11 @@ static void on_sanitizer_report(const char *report) {
 static void on_leave(void) {
   if (outcome.is_abandoned)
     abandon();
+  outcome.has_unused_failure |= tv_failure.remaining != 0;
+  /* Set-up and clean-up are no part of the sequence. */
+  const size_t index = ((uintptr_t)tv_current - (uintptr_t)running->calls) / sizeof *tv_current;
+  if (index < running->count)
+    outcome.returned |= UINT64_C(1) << index;
 }
 
 static void on_unknown_free(void *pointer) {
@@ -343,7 +349,9 @@ static void find_leaks(void) {
 
 void execute(const struct tv_sequence *sequence, struct execution_options options) {
   outcome.count = outcome.is_abandoned = outcome.is_slow = outcome.has_exited = 0;
-  outcome.invalid_call = outcome.stuck_at = 0;
+  outcome.invalid_call = outcome.stuck_at = outcome.returned = 0;
+  outcome.has_unused_failure = 0;
+  running = sequence;
   current = options;
   if (options.detects_hangs)
     pause_hang_detector(0);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "findings.h"
 #include "campaign.h"
+#include "causes.h"
 #include "code.h"
 #include "minimize.h"
 #include <time.h>
@@ -8,23 +9,28 @@
 /* The first sequence that fails at a site may depend on a guess, or on a failed allocation, and a
  * later one may not. A few variants of each site are therefore recorded. */
 static int is_new(const struct tv_sequence *sequence, struct fault fault) {
-  int fails_allocation = 0;
-  for (unsigned i = 0; i < sequence->count; i++)
+  int fails_allocation = 0, parses = 0;
+  for (unsigned i = 0; i < sequence->count; i++) {
     fails_allocation |= sequence->calls[i].failing_allocation != 0;
+    parses |= (sequence->calls[i].step->flags & TV_PARSER) != 0;
+  }
   const uint64_t key = tv_mix(fault.site, fails_allocation + 2 * fault.proximity);
   const int is_expensive = fault.kind == HangFault || fault.kind == StackFault;
   const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 14);
-  return claim(tv_mix(tv_mix(key, age), (uintptr_t)fault.step + fault.region)) &&
+  return claim(tv_mix(tv_mix(key, age), (uintptr_t)fault.step + 2 * fault.region + parses)) &&
          claim_one_of(tv_mix(key, is_expensive ? 0 : age), is_expensive ? 1 : 3);
 }
 
-static void write_trace(const struct tv_sequence *sequence, struct fault fault, FILE *file) {
+static void write_trace(const struct tv_sequence *sequence, struct fault fault,
+                        struct causes causes, FILE *file) {
   if (!file)
     return;
   fprintf(file, "fault %s %llx %u\n", FaultNames[fault.kind],
           (unsigned long long)fault.site + fault.proximity, chosen);
   memset(__start___sancov_cntrs, 0, block_count);
   execute(sequence, (struct execution_options){.limit = limit_for(fault), .trace = file});
+  fprintf(file, "causes %d %d %s\n", causes.is_data, causes.is_number,
+          causes.cure ? causes.cure->name : "");
   if (outcome.invalid_call)
     fprintf(file, "caller %llu\n", (unsigned long long)outcome.invalid_call);
   if (proximity_to_change())
@@ -41,11 +47,14 @@ static void record(const uint8_t *data, size_t size, struct fault fault) {
   if (claim(fault.site))
     campaign->Progress.LastDiscovery = campaign->Progress.Executions;
   /* The process may not survive the minimization of a fault that corrupts memory. */
-  write_trace(&sequence, fault, create_file("candidates/%llu.original", number));
+  struct causes causes = {0};
+  write_trace(&sequence, fault, causes, create_file("candidates/%llu.original", number));
   /* Much that an entry point does is as slow as a hang. */
   if (fault.kind != HangFault || mode < CampaignFuzzTargets)
     minimize(&sequence, fault);
-  write_trace(&sequence, fault, create_file("candidates/%llu.minimal", number));
+  if (mode < CampaignFuzzTargets)
+    causes = find_causes(&sequence, fault);
+  write_trace(&sequence, fault, causes, create_file("candidates/%llu.minimal", number));
   /* The input joins the kept corpus, so that the next campaign finds the fault at once. */
   static uint8_t encoded[2 * TV_MAX_DATA];
   write_file("candidates/%llu", number, encoded, tv_encode(&sequence, encoded, sizeof encoded));

@@ -43,6 +43,8 @@ struct CampaignState {
   uint64_t Keys[CampaignMaxKeys];
   /* These are indexed like SanitizerCoverage's table of basic blocks. */
   uint8_t IsCovered[CampaignMaxBlocks], Proximity[CampaignMaxBlocks];
+  /* N if the file candidates/N.reaching has the first input that reached the block, or 0. */
+  uint32_t FirstInput[CampaignMaxBlocks];
 };
 
 #endif

@@ -2,11 +2,13 @@
 #include "sweep.h"
 #include "mutator.h"
 
-enum { SWEPT_CALLS = 4, SWEPT_PREFIXES = 128, SWEPT_ALLOCATIONS = 10 };
+enum { SWEPT_CALLS = 4, SWEPT_PREFIXES = 128, SWEPT_ALLOCATIONS = 10, SWEPT_SITES = 64 };
 
 /* `number` counts the variants that have been tried. */
 static struct tv_field sweep_queue[SWEEP_CAPACITY];
 unsigned sweep_count;
+static struct tv_field
+    *sweeping_sites; /* The entry whose variant is running, if it is of that kind. */
 
 void enqueue_sweep(const uint8_t *data, size_t size) {
   if (sweep_count < SWEEP_CAPACITY)
@@ -66,9 +68,12 @@ static int vary_call(struct tv_call *call, size_t *index) {
   return call->stride = 1;
 }
 
-/* Returns 0 if there are no more than INDEX variants. */
+/* Returns 0 if there are no more than INDEX variants. The first ones let each place that allocates
+ * in the last call fail once. */
 static int vary_sequence(struct tv_sequence *sequence, size_t index) {
   const unsigned count = sequence->count;
+  if (selects(&index, SWEPT_SITES))
+    return sequence->calls[count - 1].failing_allocation = TV_FAILURE(index + 1, 1);
   if (count && tv_reuse_object(sequence, count - 1) && selects(&index, 1))
     return 1;
   sequence->count = count;
@@ -89,10 +94,23 @@ int deepen(struct tv_sequence *sequence, size_t used_stack) {
   return 1;
 }
 
+void finish_variant(int has_unused_failure) {
+  if (sweeping_sites && has_unused_failure)
+    sweeping_sites->number = SWEPT_SITES;
+  sweeping_sites = NULL;
+}
+
 int take_variant(struct tv_sequence *sequence) {
   static struct tv_sequence variant;
+  sweeping_sites = NULL;
   struct tv_field *input = &sweep_queue[tv_random(sweep_count)];
   tv_decode(input->data, input->size, &variant);
+  if (input->number < SWEPT_SITES) {
+    if (variant.count && tv_may_fail(variant.calls[variant.count - 1].step))
+      sweeping_sites = input;
+    else
+      input->number = SWEPT_SITES;
+  }
   if (vary_sequence(&variant, input->number++)) {
     sequence->count = variant.count;
     memcpy(sequence->calls, variant.calls, variant.count * sizeof *variant.calls);

@@ -22,4 +22,8 @@ int take_variant(struct tv_sequence *sequence) RESERVED(take_variant);
  * is tried a few times for each magnitude of the USED_STACK, in bytes. */
 int deepen(struct tv_sequence *sequence, size_t used_stack) RESERVED(deepen);
 
+/* Must follow each execution. If an allocation was to fail but was not reached, later ones are not
+ * tried. */
+void finish_variant(int has_unused_failure) RESERVED(finish_variant);
+
 #endif

@@ -4,7 +4,7 @@
  * initial state, and a fault does not end the process.
  *
  *   execution     runs a sequence of calls, and survives its faults
- *   findings      records the new faults, after `minimize` has shrunk them
+ *   findings      records the new faults, after `minimize` has shrunk them and `causes` varied them
  *   campaign      what the workers share
  *   code          the library's blocks, and the change under review
  *   schedule      chooses inputs to mutate, with `mutator`, `operands` and `tokens`
@@ -21,6 +21,8 @@
 #include "operands.h"
 #include "schedule.h"
 #include "sweep.h"
+#include <dirent.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -124,6 +126,14 @@ static int record_coverage(void) {
   return 1;
 }
 
+/* Lets a later campaign start with this input if the blocks that it has discovered change. */
+static void keep_discovery(const uint8_t *data, size_t size, uint32_t name) {
+  write_file("candidates/%llu.reaching", name, data, size);
+  for (size_t block = 0; block < block_count; block++)
+    if (__start___sancov_cntrs[block] && !campaign->FirstInput[block])
+      campaign->FirstInput[block] = name;
+}
+
 /* Returns true if SEQUENCE only constructs the arguments of a parser and calls it. */
 static int only_parses(const struct tv_sequence *sequence) {
   for (unsigned i = 0; i < sequence->count; i++)
@@ -202,12 +212,15 @@ static void run_input(const uint8_t *data, size_t size) {
   execute(&sequence,
           (struct execution_options){.limit = slow_ticks * 4 > ticks ? SHORT_LIMIT : NORMAL_LIMIT,
                                      .suspended_until = suspended_until});
+  finish_variant(outcome.has_unused_failure);
   used_stack = outcome.is_abandoned ? 0 : lowest_stack - __sancov_lowest_stack;
   const int has_new_block = record_coverage();
   account_for_time();
   int is_rejected =
       (outcome.is_abandoned && !(outcome.has_exited && mode >= CampaignFuzzTargets)) ||
       outcome.is_huge;
+  if (has_new_block && !is_rejected)
+    keep_discovery(data, size, hash >> 32);
   /* A kept corpus would fill the queue with inputs that have nothing to do with the change. */
   if (update_schedule(data, size, tv_microseconds() - start, is_rejected) ||
       (has_new_block && !outcome.is_slow && !outcome.is_huge &&
@@ -248,9 +261,30 @@ static void walk_between_seeds(void) {
   interrupt_walk();
 }
 
+/* Runs the seeds that are likely to reach the change, so that walks can start from them. libFuzzer
+ * would order them by size, among all others. */
+static void run_first_seeds(void) {
+  static uint8_t data[2 * TV_MAX_DATA];
+  struct dirent **names;
+  const char *directory = getenv("TRANSVER_FIRST");
+  const int count = scandir(directory, &names, NULL, alphasort);
+  for (int i = 0; i < count; i++) {
+    char path[PATH_MAX];
+    snprintf(path, sizeof path, "%s/%s", directory, names[i]->d_name);
+    const int file = open(path, O_RDONLY);
+    const ssize_t size = read(file, data, sizeof data);
+    close(file);
+    if (size > 0)
+      run_input(data, size);
+    memset(__start___sancov_cntrs, 0, block_count);
+  }
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-  if (!block_count)
+  if (!block_count) {
     initialize();
+    run_first_seeds();
+  }
   walk_between_seeds();
   run_input(data, size);
   return 0;
