@@ -191,10 +191,15 @@ static void on_sanitizer_report(const char *report) {
   outcome.is_abandoned = in_report = 1;
 }
 
+static void note_failed_allocation(void) {
+  if (running->count && tv_current == &running->calls[running->count - 1])
+    outcome.has_failed_allocation |= tv_current->failing_allocation && !tv_failure.remaining;
+}
+
 static void on_leave(void) {
+  note_failed_allocation();
   if (outcome.is_abandoned)
     abandon();
-  outcome.has_unused_failure |= tv_failure.remaining != 0;
   /* Set-up and clean-up are no part of the sequence. */
   const size_t index = ((uintptr_t)tv_current - (uintptr_t)running->calls) / sizeof *tv_current;
   if (index < running->count)
@@ -350,7 +355,7 @@ static void find_leaks(void) {
 void execute(const struct tv_sequence *sequence, struct execution_options options) {
   outcome.count = outcome.is_abandoned = outcome.is_slow = outcome.has_exited = 0;
   outcome.invalid_call = outcome.stuck_at = outcome.returned = 0;
-  outcome.has_unused_failure = 0;
+  outcome.has_failed_allocation = 0;
   running = sequence;
   current = options;
   if (options.detects_hangs)
@@ -374,6 +379,8 @@ void execute(const struct tv_sequence *sequence, struct execution_options option
     __asan_unpoison_memory_region((void *)abandoned_stack,
                                   (uintptr_t)__builtin_frame_address(0) - abandoned_stack);
   }
+  if (outcome.is_abandoned)
+    note_failed_allocation();
   tv_in_execution = 0;
   in_cleanup = 1;
   outcome.is_huge = tv_pumped_size > TV_PADDING;

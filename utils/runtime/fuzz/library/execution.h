@@ -33,7 +33,7 @@ extern struct outcome {
   unsigned count, ticks;
   const struct tv_step *last_step;
   int is_abandoned, is_slow, is_huge, has_exited;
-  int has_unused_failure; /* A call has not made the allocation that was to fail. */
+  int has_failed_allocation; /* In the last call of the sequence. */
   uint64_t returned; /* A bit for each call of the sequence that has been made, and has returned. */
   uintptr_t invalid_call; /* An address in the call through an invalid pointer, or 0. */
   uint64_t stuck_at; /* A hash of the hang detector's verdict and its loop, or 0. */

@@ -2,17 +2,51 @@
 #include "sweep.h"
 #include "mutator.h"
 
-enum { SWEPT_CALLS = 4, SWEPT_PREFIXES = 128, SWEPT_ALLOCATIONS = 10, SWEPT_SITES = 64 };
+enum { SWEPT_CALLS = 4, SWEPT_PREFIXES = 128, SWEPT_ALLOCATIONS = 10 };
 
 /* `number` counts the variants that have been tried. */
 static struct tv_field sweep_queue[SWEEP_CAPACITY];
 unsigned sweep_count;
-static struct tv_field
-    *sweeping_sites; /* The entry whose variant is running, if it is of that kind. */
+
+/* A ring, in which `number` counts the places that have failed. */
+static struct tv_field failure_queue[SWEEP_CAPACITY];
+static unsigned failure_head, failure_tail;
+static int is_failure_running;
+
+static struct tv_field copy_input(const uint8_t *data, size_t size) {
+  return (struct tv_field){0, memcpy(malloc(size), data, size), size};
+}
 
 void enqueue_sweep(const uint8_t *data, size_t size) {
   if (sweep_count < SWEEP_CAPACITY)
-    sweep_queue[sweep_count++] = (struct tv_field){0, memcpy(malloc(size), data, size), size};
+    sweep_queue[sweep_count++] = copy_input(data, size);
+  if (tv_allocations_fail && failure_tail - failure_head < SWEEP_CAPACITY)
+    failure_queue[failure_tail++ % SWEEP_CAPACITY] = copy_input(data, size);
+}
+
+static void drop_failure_input(void) {
+  free((void *)failure_queue[failure_head++ % SWEEP_CAPACITY].data);
+}
+
+int take_failure_variant(struct tv_sequence *sequence) {
+  static struct tv_sequence variant;
+  for (; failure_head != failure_tail; drop_failure_input()) {
+    struct tv_field *input = &failure_queue[failure_head % SWEEP_CAPACITY];
+    tv_decode(input->data, input->size, &variant);
+    struct tv_call *last = &variant.calls[variant.count ? variant.count - 1 : 0];
+    if (!variant.count || !tv_may_fail(last->step) || ++input->number > UINT8_MAX)
+      continue;
+    last->failing_allocation = TV_FAILURE(input->number, 1);
+    *sequence = variant;
+    return is_failure_running = 1;
+  }
+  return 0;
+}
+
+void finish_variant(int has_failed) {
+  if (is_failure_running && !has_failed)
+    drop_failure_input();
+  is_failure_running = 0;
 }
 
 /* Returns true if *INDEX selects one of the next COUNT variants, and otherwise skips them. */
@@ -68,12 +102,9 @@ static int vary_call(struct tv_call *call, size_t *index) {
   return call->stride = 1;
 }
 
-/* Returns 0 if there are no more than INDEX variants. The first ones let each place that allocates
- * in the last call fail once. */
+/* Returns 0 if there are no more than INDEX variants. */
 static int vary_sequence(struct tv_sequence *sequence, size_t index) {
   const unsigned count = sequence->count;
-  if (selects(&index, SWEPT_SITES))
-    return sequence->calls[count - 1].failing_allocation = TV_FAILURE(index + 1, 1);
   if (count && tv_reuse_object(sequence, count - 1) && selects(&index, 1))
     return 1;
   sequence->count = count;
@@ -94,23 +125,10 @@ int deepen(struct tv_sequence *sequence, size_t used_stack) {
   return 1;
 }
 
-void finish_variant(int has_unused_failure) {
-  if (sweeping_sites && has_unused_failure)
-    sweeping_sites->number = SWEPT_SITES;
-  sweeping_sites = NULL;
-}
-
 int take_variant(struct tv_sequence *sequence) {
   static struct tv_sequence variant;
-  sweeping_sites = NULL;
   struct tv_field *input = &sweep_queue[tv_random(sweep_count)];
   tv_decode(input->data, input->size, &variant);
-  if (input->number < SWEPT_SITES) {
-    if (variant.count && tv_may_fail(variant.calls[variant.count - 1].step))
-      sweeping_sites = input;
-    else
-      input->number = SWEPT_SITES;
-  }
   if (vary_sequence(&variant, input->number++)) {
     sequence->count = variant.count;
     memcpy(sequence->calls, variant.calls, variant.count * sizeof *variant.calls);

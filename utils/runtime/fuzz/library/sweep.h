@@ -18,12 +18,14 @@ void enqueue_sweep(const uint8_t *data, size_t size) RESERVED(enqueue_sweep);
 /* Tries to replace SEQUENCE by a variant of one of them. Returns true if it did. */
 int take_variant(struct tv_sequence *sequence) RESERVED(take_variant);
 
+/* Likewise, but lets the next place fail at which the last call allocates. These variants are few,
+ * and are tried in order. The next execution must be followed by finish_variant(), which is told
+ * whether there was such a place. */
+int take_failure_variant(struct tv_sequence *sequence) RESERVED(take_failure_variant);
+void finish_variant(int has_failed) RESERVED(finish_variant);
+
 /* If a repeated substring has deepened a recursion, many more copies may overflow the stack. That
  * is tried a few times for each magnitude of the USED_STACK, in bytes. */
 int deepen(struct tv_sequence *sequence, size_t used_stack) RESERVED(deepen);
-
-/* Must follow each execution. If an allocation was to fail but was not reached, later ones are not
- * tried. */
-void finish_variant(int has_unused_failure) RESERVED(finish_variant);
 
 #endif

@@ -50,7 +50,7 @@ static int has_run_seeds;
 
 int next_variant(struct tv_sequence *sequence) {
   has_run_seeds = 1;
-  if (deepen(sequence, used_stack))
+  if (deepen(sequence, used_stack) || (!tv_random(8) && take_failure_variant(sequence)))
     return 1;
   if (is_walking())
     return take_step(sequence);
@@ -212,7 +212,7 @@ static void run_input(const uint8_t *data, size_t size) {
   execute(&sequence,
           (struct execution_options){.limit = slow_ticks * 4 > ticks ? SHORT_LIMIT : NORMAL_LIMIT,
                                      .suspended_until = suspended_until});
-  finish_variant(outcome.has_unused_failure);
+  finish_variant(outcome.has_failed_allocation);
   used_stack = outcome.is_abandoned ? 0 : lowest_stack - __sancov_lowest_stack;
   const int has_new_block = record_coverage();
   account_for_time();
