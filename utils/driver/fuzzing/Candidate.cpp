@@ -245,6 +245,9 @@ private:
     Result.HasGuessedBuffer |=
         D.Initializer == "tv_element()" && Previous->Products.empty() &&
         !api::mentions(D.Name, "key* el* item* entry") &&
+        none_of(Previous->Draws,
+                [](const api::Draw &Each) { return Each.Field == 'd'; }) &&
+        !api::mentions(D.Name, api::ContextNames) &&
         !api::mentions(Previous->Function,
                        "add* push* put insert* append prepend enqueue");
     std::string Value = Size ? formatv("calloc(1, {0})", Size).str()

@@ -38,7 +38,8 @@ static bool isCausedByInput(const FaultCandidate &C, const Library &L) {
         S.IsSetup || S.Name == T.Destructor || S.Name == T.InPlaceDestructor)
       continue;
     // The harness ignores results, so it may call a parser that has failed or finished.
-    if (!Called.insert(S.Name).second || Called.size() > MaxCalls)
+    if ((!Called.insert(S.Name).second && !S.startsAfresh()) ||
+        Called.size() > MaxCalls)
       return false;
   }
   // Given to an object, a number may have to fit its state.
@@ -55,7 +56,7 @@ static std::string findMissingEvidence(const FaultCandidate &C,
   if (L.Usage.isEmpty())
     return "";
   const std::string &Last = C.CallSites.back().Callee;
-  if (C.HasGuessedBuffer && C.FailedAllocation.empty())
+  if (C.HasGuessedBuffer && C.Kind == MemoryFault && C.FailedAllocation.empty())
     return "the harness guessed what a 'void *' points to";
   if (!C.ExtremeArgument.empty() &&
       (C.Kind == ArithmeticFault || C.Kind == HangFault))

@@ -26,9 +26,6 @@ namespace {
 
 constexpr StringLiteral OutputNames =
     "out* *out dst* dest* result res ret err* to";
-constexpr StringLiteral ContextNames =
-    "user* udata ud ctx context opaque arg cookie closure priv* custom "
-    "callback cb";
 
 bool isScalar(const Type &T) {
   return T.Kind == TypeKind::Integer || T.Kind == TypeKind::Real ||

@@ -17,6 +17,11 @@
 
 namespace transver::api {
 
+/// Patterns for the name of a pointer that a library only passes to callbacks.
+inline constexpr llvm::StringLiteral ContextNames =
+    "user* udata ud ctx context opaque arg cookie closure priv* custom "
+    "callback cb";
+
 /// Splits \p Name into lower-case words: `XMLParser_new2` has the words `xml`,
 /// `parser` and `new`.
 std::vector<std::string> wordsOf(llvm::StringRef Name);
