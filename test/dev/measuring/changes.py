@@ -66,20 +66,26 @@ def main():
     parser.add_argument("--harmless", nargs="+", default=[], metavar="COMMIT")
     parser.add_argument("--only", action="append", default=[], metavar="PATH", help="use only this part of each commit")
     parser.add_argument("--options", type=shlex.split, default="--timelimit 2m", help="for `check` ('--timelimit 2m')")
+    parser.add_argument("--prepare", type=shlex.split, metavar="COMMAND", help="builds what is generated, before each run")
     parser.add_argument("folder", type=pathlib.Path)
     args = parser.parse_args()
     os.environ.pop("TRANSVER_VERIFY")
     if git("status", "--porcelain", "--untracked-files=no"):
         raise harness.Fail("the work tree has uncommitted changes")
     command = [harness.Tools(args.build).transver, "check", "-p", args.folder, "--changed-since", "HEAD", *args.options]
-    print("| Commit | Kind | Job | Time | First error |\n|---|---|---|---:|---|")
+    print("| Commit | Kind | Job | Time | Fuzzing | First error |\n|---|---|---|---:|---:|---|")
     for is_fix, commits in (True, args.fixes), (False, args.harmless):
         for commit in commits:
             with pull_request(commit, args.only, is_fix):
+                if args.prepare:
+                    harness.must(args.prepare)
                 start = time.monotonic()
                 done, error = check(command)
                 seconds = time.monotonic() - start
             if not error and harness.verdict(done) == "error":
                 raise harness.Fail(f"{commit}: {shlex.join(map(str, command))}\n{done.err}")
             job = "fails" if error or harness.verdict(done) == "false" else "passes"
-            print(f"| {commit} | {'reverted fix' if is_fix else 'harmless'} | {job} | {seconds:.0f} s | {error} |", flush=True)
+            fuzzed = re.search(r"^fuzzed for ([0-9.]+) s", done.out, re.M)
+            share = f"{float(fuzzed[1]) / seconds:.0%}" if fuzzed and not error else ""
+            kind = "reverted fix" if is_fix else "harmless"
+            print(f"| {commit} | {kind} | {job} | {seconds:.0f} s | {share} | {error} |", flush=True)

@@ -192,6 +192,7 @@ size_t printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
   const FunctionBody *Before = nullptr;
   std::optional<Outcome> Previous;
   unsigned First = 0;
+  std::set<std::tuple<StringRef, unsigned, bool>> Seen;
   std::set<const FunctionBody *> HasUnprovedCaller;
   for (const CheckedFunction &F : All)
     if (F.status() != IsTrue)
@@ -202,6 +203,9 @@ size_t printChangedLines(const Change &Reviewed, ArrayRef<CheckedFunction> All,
     const bool IsProved =
         F.status() == IsTrue &&
         (F.preconditions().empty() || !HasUnprovedCaller.count(&Body));
+    // Several units may compile the function.
+    if (!Seen.emplace(Body.RealFile, Body.Range.First, IsProved).second)
+      continue;
     const auto Known = Coverage.find(Body.RealFile);
     const bool IsMeasured = Known != Coverage.end() && !Known->second.empty();
     const std::string File = relativeTo(realPath("."), Body.RealFile);

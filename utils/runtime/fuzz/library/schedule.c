@@ -8,7 +8,13 @@
 #include "tokens.h"
 #include <limits.h>
 
-enum { COUNT_CLASSES = 4, DISTANCE_BITS = 14, WALK_STEPS = 32, WALK_MICROSECONDS = 20000 };
+enum {
+  COUNT_CLASSES = 4,
+  DISTANCE_BITS = 14,
+  WALK_STEPS = 32,
+  MIN_WALK_STEPS = 6,
+  WALK_MICROSECONDS = 20000
+};
 
 /* Is freed with its last reference. */
 struct shared_input {
@@ -231,14 +237,20 @@ static void aim_at_one_of(struct index_list list, int level) {
   }
 }
 
-int are_walks_behind(uint64_t microseconds) { return walk.time + microseconds <= walk.other_time; }
+int are_walks_behind(uint64_t microseconds) {
+  return walk.time / 3 + microseconds <= walk.other_time;
+}
 
 void interrupt_walk(void) {
   walk.state = IDLE;
   walk.is_trimming = 0;
 }
 
-int is_within_walk(void) { return walk.steps_left && walk.time < walk.deadline; }
+int is_within_walk(void) {
+  /* An interpreter may need all of that time to start. */
+  return walk.steps_left && (walk.time < walk.deadline ||
+                             (worker->Proximity && WALK_STEPS - walk.steps_left < MIN_WALK_STEPS));
+}
 
 int is_walking(void) {
   enum { MANY_INPUTS = 4000 };
@@ -336,7 +348,7 @@ int take_step(struct tv_sequence *sequence) {
   const uint8_t *cursor = walk.input.data + target->cursor;
   return (walk.is_trimming && trim(sequence)) ||
          (!tv_random(12) && tv_cross_over(sequence, pick_donor())) ||
-         (!tv_random(4) && mutate_text(sequence)) ||
+         (!tv_random(target->runs_change ? 2 : 4) && mutate_text(sequence)) ||
          (state == HAS_REACHED && tv_random(2) && mutate_compared(sequence, cursor)) ||
          (target->cursor && !tv_random(3) && mutate_near(sequence, cursor));
 }

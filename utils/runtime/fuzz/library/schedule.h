@@ -31,7 +31,7 @@ int take_step(struct tv_sequence *sequence) RESERVED(take_step);
 /* The next input does not belong to the walk, although that may continue later. */
 void interrupt_walk(void) RESERVED(interrupt_walk);
 
-/* Returns true if the other inputs have had MICROSECONDS more than the walks. */
+/* Returns true if the other inputs have had MICROSECONDS more than a third of the walks' time. */
 int are_walks_behind(uint64_t microseconds) RESERVED(are_walks_behind);
 
 #endif

@@ -239,7 +239,8 @@ static void run_input(const uint8_t *data, size_t size) {
 }
 
 /* libFuzzer runs all seeds before it mutates one. A kept corpus may take longer than a pull request
- * has, so after some seconds, walks get half of the time if a seed has reached the change. */
+ * has, so after some seconds, walks get three quarters of the time if a seed has reached the
+ * change. */
 static void walk_between_seeds(void) {
   static uint8_t data[2 * TV_MAX_DATA];
   enum { HEAD_START = 5000000 }; /* In microseconds. */
