@@ -193,6 +193,11 @@ public:
                                      : "callback_pretend") &&
         Result.FailedAllocation.empty())
       Result.Doubt = "the harness guessed what its callback must hand over";
+    // The pointer may be an input, such as the index of a visited element.
+    for (const auto &[Name, Definition] : H.Callbacks)
+      if (Result.Kind == HangFault && StringRef(Definition).contains("? *p") &&
+          StringRef(Body).contains(Name))
+        Result.Doubt = "the harness guessed what its callback must hand over";
     Result.Source = printSource(Choice);
     return Result;
   }
@@ -245,9 +250,7 @@ private:
     Result.HasGuessedBuffer |=
         D.Initializer == "tv_element()" && Previous->Products.empty() &&
         !api::mentions(D.Name, "key* el* item* entry") &&
-        none_of(Previous->Draws,
-                [](const api::Draw &Each) { return Each.Field == 'd'; }) &&
-        !api::mentions(D.Name, api::ContextNames) &&
+        !Previous->takesData() && !api::mentions(D.Name, api::ContextNames) &&
         !api::mentions(Previous->Function,
                        "add* push* put insert* append prepend enqueue");
     std::string Value = Size ? formatv("calloc(1, {0})", Size).str()
@@ -269,7 +272,10 @@ private:
                         : formatv("exact_block({0}, {1}, {2})", Size, Brief,
                                   Bytes.size())
                               .str();
-      Result.HasData |= D.Field == 'd';
+      if (D.Field == 'd') {
+        Result.HasData = true;
+        Result.Readers.insert(Result.LastReader = Previous->Name);
+      }
       if (isParserInput(*Previous, D))
         Result.ParsedBytes =
             std::max<size_t>(Result.ParsedBytes, Bytes.size() + number(3));

@@ -51,7 +51,9 @@ struct FaultCandidate {
   bool ReachesChange = false; ///< It executes a changed function.
   bool IsInChange =
       false; ///< Such a function seems to be among its innermost frames.
-  bool HasData = false; ///< It passes a nonempty input.
+  bool HasData = false;      ///< It passes a nonempty input.
+  llvm::StringSet<> Readers; ///< The steps that get one.
+  std::string LastReader;
   /// The same calls succeed with other data, or with other numbers.
   bool DependsOnData = false, DependsOnNumber = false;
   /// If it is one call on a new object, a step after which that call succeeds.

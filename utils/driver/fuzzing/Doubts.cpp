@@ -24,29 +24,50 @@ using namespace llvm;
 
 namespace transver {
 
-/// Returns true if \p C only makes an object, sets it up and gives it input, and that
-/// input or a failed allocation causes the fault. Since \p C is minimal, a long input
-/// is a cause even if the calls cannot be made with ordinary data.
+/// Returns true if \p S only prepares or ends the call that gets the input of \p C.
+static bool isRoutine(const api::Step &S, const FaultCandidate &C,
+                      const Library &L) {
+  const api::ObjectType &T = L.Harness.Types[S.DestroyedType];
+  if (S.IsSetup || S.Function.empty() || S.Name == T.Destructor ||
+      S.Name == T.InPlaceDestructor)
+    return true;
+  if (!S.startsAfresh())
+    return &S != L.Harness.findStep(C.LastReader) &&
+           api::mentions(S.Name, "set on register use enable");
+  // The harness may have taken another function for a constructor.
+  return !C.Readers.count(S.Name) &&
+         (L.Usage.calls(S.Name) ||
+          none_of(L.Harness.Steps, [&](const api::Step &Other) {
+            return Other.startsAfresh() && !Other.IsSetup &&
+                   Other.Products[0].Type == S.Products[0].Type &&
+                   L.Usage.calls(Other.Name);
+          }));
+}
+
+/// Returns true if the input of one call causes \p C, or a failed allocation in a few
+/// calls does. What a caller may do with a parser's result is not known. Since \p C is
+/// minimal, a long input is a cause even if the call fails with ordinary data, too.
 static bool isCausedByInput(const FaultCandidate &C, const Library &L) {
-  constexpr size_t MinParsedBytes = 4, MaxCalls = 4;
-  StringSet<> Called;
-  bool HasObjects = false;
-  for (const api::CallSite &Call : C.CallSites) {
-    const api::Step &S = *L.Harness.findStep(Call.Callee);
-    HasObjects |= !S.Needs.empty() && !S.DestroyedType;
-    if (const api::ObjectType &T = L.Harness.Types[S.DestroyedType];
-        S.IsSetup || S.Name == T.Destructor || S.Name == T.InPlaceDestructor)
-      continue;
-    // The harness ignores results, so it may call a parser that has failed or finished.
-    if ((!Called.insert(S.Name).second && !S.startsAfresh()) ||
-        Called.size() > MaxCalls)
-      return false;
-  }
+  constexpr size_t MinParsedBytes = 4, MaxCalls = 3;
+  std::vector<const api::Step *> Uses;
+  for (const api::CallSite &Call : C.CallSites)
+    if (const api::Step *S = L.Harness.findStep(Call.Callee);
+        !isRoutine(*S, C, L)) {
+      // The harness ignores results, so it may call a parser that has failed or finished.
+      if (is_contained(Uses, S) || Uses.size() == MaxCalls)
+        return false;
+      Uses.push_back(S);
+    }
+  if (!C.FailedAllocation.empty())
+    return true;
+  if (Uses.size() > 1)
+    return false;
   // Given to an object, a number may have to fit its state.
-  return C.DependsOnData || C.ParsedBytes >= MinParsedBytes ||
-         !C.FailedAllocation.empty() ||
-         (C.DependsOnNumber && !HasObjects && Called.size() == 1 &&
-          C.Kind != HangFault);
+  if (C.DependsOnNumber && C.Kind != HangFault &&
+      (Uses.empty() || Uses[0]->Needs.empty()))
+    return true;
+  return (C.DependsOnData || C.ParsedBytes >= MinParsedBytes) &&
+         (Uses.empty() || Uses[0]->takesData());
 }
 
 /// Returns why nothing shows that the calls of \p C are legal, or an empty string.
@@ -82,15 +103,29 @@ static void doubtNewObject(FaultCandidate &C, const Library &L) {
     C.Doubt = "the new object may need a call such as " + C.Cure + "() first";
 }
 
+static bool isInterpreterName(StringRef Function) {
+  return api::mentions(
+      Function, "exec execute eval* interp interpret* vm run call while");
+}
+
 /// Returns true if \p Bug may be the faithful execution of a script that loops.
 static bool isInInterpreter(const LibraryBug &Bug) {
   const FaultCandidate &C = Bug.Trigger;
-  return api::mentions(
-             Bug.Where.Function,
-             "exec execute eval* interp interpret* vm run call while") &&
+  return isInterpreterName(Bug.Where.Function) &&
          api::mentions(
              C.Input + " " + join(C.Calls, " "),
              "while for repeat until goto loop function def define lambda");
+}
+
+/// Returns true if \p Bug may be a script's use of an address, which some languages allow.
+static bool mayUseRawPointer(const LibraryBug &Bug) {
+  const FaultCandidate &C = Bug.Trigger;
+  return C.Kind == MemoryFault && Bug.Stacks.size() == 1 &&
+         any_of(Bug.Stacks[0].Frames,
+                [](const SourceLine &Frame) {
+                  return isInterpreterName(Frame.Function);
+                }) &&
+         api::mentions(C.Input, "toptr fromptr ffi unsafe peek poke");
 }
 
 static bool isLeakOfProgram(const FaultCandidate &C, const api::Harness &H) {
@@ -122,7 +157,9 @@ bool Triage::doubtCalls(FaultCandidate &Candidate) const {
     if (!Candidate.FailedAllocation.empty() || !Candidate.Doubt.empty())
       return false;
     // Parsing takes up to three calls. A longer sequence may break a protocol.
-    if (!Candidate.HasData || !Candidate.ExtremeArgument.empty() ||
+    if (!Candidate.HasData ||
+        (!L.Usage.isEmpty() && !isCausedByInput(Candidate, L)) ||
+        !Candidate.ExtremeArgument.empty() ||
         count_if(Candidate.Calls,
                  [](StringRef Call) { return Call.contains('('); }) > 3)
       Candidate.Doubt = "the assertion may state a precondition";
@@ -149,6 +186,8 @@ void Triage::doubtLocation(LibraryBug &Bug) const {
     doubtNewObject(Bug.Trigger, L);
   if (Bug.Trigger.Kind == HangFault && isInInterpreter(Bug))
     Bug.Trigger.Doubt = "the input may be a script that does not terminate";
+  if (mayUseRawPointer(Bug))
+    Bug.Trigger.Doubt = "the input may be a script that uses raw pointers";
 }
 
 /// Looks for reasons why the project's own build may not show \p Bug.

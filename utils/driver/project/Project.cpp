@@ -128,6 +128,7 @@ public:
     }
     if (P.checkedSources().empty())
       promote(UnitRole::FuzzTarget);
+    addPartsOfPrograms();
     addUnbuiltFuzzTargets();
     if (!has(UnitRole::FuzzTarget) && !has(UnitRole::Program))
       chooseExamples();
@@ -314,6 +315,37 @@ private:
     if (!First)
       P.Units.push_back({{{File}, {}, "", ""}, UnitRole::Ignored});
     return true;
+  }
+
+  /// Gives a program the files that are only named like tests, such as its self-test.
+  void addPartsOfPrograms() {
+    std::vector<std::pair<ProjectUnit *, api::Interface>> Parts;
+    for (ProjectUnit &U : P.Units)
+      if (U.Role == UnitRole::Test && !ruleFor(U.file(), U.Target) &&
+          !isTestName(sys::path::parent_path(nameOf(U.file()))))
+        if (const std::string Text = readTrustedFile(U.file());
+            !mayDefine(Text, "main"))
+          Parts.emplace_back(&U, scanCalls(Text));
+    for (const ProjectUnit &Program : P.Units) {
+      const std::string Text =
+          Program.Role == UnitRole::Program && !Parts.empty()
+              ? readTrustedFile(Program.file())
+              : "";
+      if (!mayDefine(Text, "main"))
+        continue;
+      StringSet<> Needed;
+      const api::Interface Main = scanCalls(Text);
+      for (const api::Function &F : Main.Functions)
+        for (const api::CallSite &Call : F.Calls)
+          Needed.insert(Call.Callee);
+      for (const api::Function &F : Main.Functions)
+        Needed.erase(F.Name);
+      for (const auto &[Unit, Part] : Parts)
+        if (any_of(Part.Functions, [&](const api::Function &F) {
+              return Needed.count(F.Name) && isTestName(F.Name);
+            }))
+          *Unit = {Unit->Source, UnitRole::Program, Program.Target};
+    }
   }
 
   /// Names a program after its file, or after the directory of `main.c`.

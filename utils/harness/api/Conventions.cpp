@@ -431,6 +431,7 @@ private:
                            !API.hasDestructor(API.objectName(C.Var->Ty)));
       C.set(IsLast || C.has("TV_FREED") ? "TV_DESTROYED" : "TV_FINISHED",
             destroys(C));
+      C.set("TV_COPIED", C.Var->Ty.Kind == TypeKind::Record);
       // In `s = grow(s)`, the result takes over the memory of the argument.
       const bool IsMoved = C.Var->Ty.Kind == TypeKind::Record &&
                            C.Var->Ty.Name == F.Result.Name &&

@@ -84,6 +84,9 @@ struct Step {
   /// If not empty, why the step may break a rule that the library relies on.
   std::string Doubt;
 
+  bool takesData() const {
+    return llvm::any_of(Draws, [](const Draw &D) { return D.Field == 'd'; });
+  }
   /// Returns true if it needs no earlier step, and prepares later ones.
   bool startsAfresh() const {
     return IsSetup || (Needs.empty() && !Products.empty());

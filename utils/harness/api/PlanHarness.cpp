@@ -123,7 +123,7 @@ private:
     };
     size_t Most = 0;
     for (Step &S : H.Steps) {
-      if (any_of(S.Draws, [](const Draw &D) { return D.Field == 'd'; }))
+      if (S.takesData())
         S.DataReach = DataFlow.reachableFrom(S.Function).size();
       if (TakesBuffer(S))
         Most = std::max<size_t>(Most, Graph.reachableFrom(S.Function).size());

@@ -143,8 +143,10 @@ bool Usage::hasPair(const Step &First, const Step &Second,
       if (Name == First.Name)
         return true;
       const Step *Between = H.findStep(Name);
-      if (!Between || (!Between->startsAfresh() &&
-                       (Between->ModifiesObjects || Between->IsStateful)))
+      // The second call may depend on what a predicate returns.
+      if (!Between || mentions(Name, "is has equal type kind valid") ||
+          (!Between->startsAfresh() &&
+           (Between->ModifiesObjects || Between->IsStateful)))
         return false;
       HasOwnObject |= Between->startsAfresh();
     }

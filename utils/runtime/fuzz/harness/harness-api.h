@@ -23,6 +23,7 @@ enum {
   TV_VIEW = 1 << 10, /* The result is borrowed if it shares memory with an argument. */
   TV_IN_PLACE = 1 << 11, /* The harness has allocated the result. */
   TV_TERMINATED = 1 << 12, /* A zero element follows the data. */
+  TV_COPIED = 1 << 14, /* The struct is passed by value, so the call may use up its contents. */
   TV_GUESSED =
       1 << 13 /* The required size is unknown, so an overflow is ignored. A new buffer is padded. */
 };

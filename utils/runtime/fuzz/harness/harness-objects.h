@@ -364,7 +364,7 @@ static int tv_is_moved(const struct tv_handle *h) {
 
 static void tv_update_holders(void) {
   TV_FOR_ARGUMENTS(a)
-  if (a != tv_arguments && tv_is_moved(a->handle))
+  if ((a != tv_arguments || a->flags & TV_COPIED) && tv_is_moved(a->handle))
     a->handle->flags |= TV_ESCAPES;
   TV_FOR_ARGUMENTS(a)
   for (struct tv_argument *b = a + 1; b != tv_arguments_end; b++)
