@@ -258,10 +258,15 @@ bool Triage::isRedundant(const FaultCandidate &Candidate) const {
 }
 
 std::vector<const FaultCandidate *> Triage::unexamined() const {
+  // A fault that was left over is usually found again, at another address.
   StringSet<> Taken;
+  for (const LibraryBug &Bug : Faults)
+    if (Bug.isCertain())
+      Taken.insert(Bug.Trigger.Source);
   std::vector<const FaultCandidate *> All;
   for (const FaultCandidate &Candidate : Pending)
     if (!Sites.count(Candidate.Site) && Candidate.Doubt.empty() &&
+        Taken.insert(Candidate.Source).second &&
         Taken.insert(Candidate.Site).second)
       All.push_back(&Candidate);
   return All;
@@ -283,10 +288,12 @@ bool Triage::examineNext(bool IsFinal) {
     return !IsMinor(C) || (IsFinal && C.Doubt.empty()) ||
            SpentOnMinorFaults < std::chrono::seconds(5) + (Begin - Start) / 8;
   };
-  // Confirming a hang may take seconds, so it may wait.
+  // Confirming a hang may take seconds, so it may wait. What is left over is there from
+  // the start, but must not hold up a fault in the change.
   const auto Priority = [&](const FaultCandidate &C) {
     const bool IsUnseen = !Sites.count(C.Site);
-    return std::tuple(C.IsLeftOver, IsDue(C), !IsMinor(C),
+    return std::tuple(IsReview && C.IsInChange && IsUnseen && C.Doubt.empty(),
+                      C.IsLeftOver, IsDue(C), !IsMinor(C),
                       C.IsInChange && IsUnseen,
                       IsUnseen && (C.ReachesChange || C.Doubt.empty()),
                       C.Doubt.empty(), !C.Entry.empty(), C.Derivation.empty(),
