@@ -105,7 +105,7 @@ TEST(ScanCalls, IgnoresWhatIsNoCode) {
   const char *const Gaps[] = {" ", "\r\n", "/* no() { */", "// no() }\n",
                               "\n#define NO \\\r\n no() {\n"};
   const char *const Literals[] = {"\"no() \\\" }\"", "'}'", "'\\''", "'\"'"};
-  std::mt19937 Random(1);
+  std::mt19937 Random(1); // NOLINT(bugprone-random-generator-seed)
   for (int Round = 0; Round < 200; ++Round) {
     std::string Source;
     for (const llvm::StringRef Token : Tokens)
