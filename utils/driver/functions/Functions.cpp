@@ -170,6 +170,11 @@ int checkProject(const CheckRequest &Request, const Project &P,
     return !F.IsAffected && F.status() != IsFalse && F.Warnings.empty();
   };
   if (!Request.WorkDir.empty()) {
+    // The summary of the work would count the project as proved without that unit.
+    if (!Results.empty())
+      return reportErrorStatus(Results[0].File + ": " +
+                               Results[0].summary().Text +
+                               "; no work units were written");
     erase_if(All, IsOmitted);
     return writeWork(Request, Units, All);
   }

@@ -59,7 +59,8 @@ struct FaultCandidate {
   /// If it is one call on a new object, a step after which that call succeeds.
   std::string Cure;
   /// It passes made-up bytes for a `void *` without a length, other than as an
-  /// element, as a context, beside data or to a constructor. The library may expect a certain struct there.
+  /// element, as a context, beside data or to a constructor. The library may expect a
+  /// certain struct there.
   bool HasGuessedBuffer = false;
   /// The size of its longest input that seems to be data for a parser.
   size_t ParsedBytes = 0;

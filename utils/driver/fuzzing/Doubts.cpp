@@ -64,7 +64,10 @@ static bool isCausedByInput(const FaultCandidate &C, const Library &L) {
     return false;
   // Given to an object, a number may have to fit its state.
   if (C.DependsOnNumber && C.Kind != HangFault &&
-      (Uses.empty() || Uses[0]->Needs.empty()))
+      all_of(C.CallSites, [&](const api::CallSite &Call) {
+        const api::Step &S = *L.Harness.findStep(Call.Callee);
+        return S.Needs.empty() || S.DestroyedType;
+      }))
     return true;
   return (C.DependsOnData || C.ParsedBytes >= MinParsedBytes) &&
          (Uses.empty() || Uses[0]->takesData());
