@@ -19,7 +19,7 @@ void enqueue_sweep(const uint8_t *data, size_t size) RESERVED(enqueue_sweep);
 int take_variant(struct tv_sequence *sequence) RESERVED(take_variant);
 
 /* Likewise, but lets the next place fail at which the last call allocates. These variants are few,
- * and are tried in order. The next execution must be followed by finish_variant(), which is told
+ * and are tried in order. The next execution must be followed by finish_variant(). HAS_FAILED says
  * whether there was such a place. */
 int take_failure_variant(struct tv_sequence *sequence) RESERVED(take_failure_variant);
 void finish_variant(int has_failed) RESERVED(finish_variant);
