@@ -71,6 +71,22 @@ REPLACE(char *, strdup, (const char *text), (text), 1)
 REPLACE(char *, strndup, (const char *text, size_t size), (text, size), 1)
 )"}};
 
+/// The C library has a list of all streams, so LeakSanitizer finds each one reachable.
+constexpr char UnlistStreams[] = R"(
+/* Lets LeakSanitizer report a stream that is not closed. */
+FILE *__interceptor_fopen(const char *, const char *);
+void _IO_un_link(FILE *);
+FILE *open_unlisted(const char *, const char *) __asm__("fopen");
+FILE *open_unlisted(const char *path, const char *mode) {
+  FILE *file = __interceptor_fopen(path, mode);
+  if (file)
+    _IO_un_link(file);
+  return file;
+}
+FILE *open_unlisted64(const char *, const char *) __asm__("fopen64") __attribute__((alias("fopen")));
+const char *__asan_default_options(void) { return "fast_unwind_on_malloc=0"; }
+)";
+
 std::string stringLiteral(StringRef Bytes) {
   std::string Text;
   raw_string_ostream OS(Text);
@@ -177,6 +193,9 @@ public:
       if (const api::Step *Cure = H.findStep(Words[3]))
         Result.Cure = Cure->Name;
     }
+    Result.PassesMember = !PassedMember.empty();
+    if (take("stream", 0) && Result.Kind == LeakFault)
+      Globals += UnlistStreams;
     if (take("caller", 1))
       Result.CallAddress = number(1);
     Result.ReachesChange = take("changed", 1);

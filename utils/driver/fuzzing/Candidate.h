@@ -12,6 +12,7 @@
 //   failed SITE N                 the N-th allocation of that call fails
 //   free HANDLE | result HANDLE
 //   causes DATA NUMBER CURE       see runtime/fuzz/library/causes.h
+//   stream                        a FILE has leaked
 //   caller ADDRESS                the fault is a call through an invalid pointer
 //   changed                       the execution has reached a changed function
 //   end
@@ -56,6 +57,8 @@ struct FaultCandidate {
   std::string LastReader;
   /// The same calls succeed with other data, or with other numbers.
   bool DependsOnData = false, DependsOnNumber = false;
+  /// The last call gets a string that is a member of another argument.
+  bool PassesMember = false;
   /// If it is one call on a new object, a step after which that call succeeds.
   std::string Cure;
   /// It passes made-up bytes for a `void *` without a length, other than as an

@@ -49,6 +49,9 @@ static bool isRoutine(const api::Step &S, const FaultCandidate &C,
 /// minimal, a long input is a cause even if the call fails with ordinary data, too.
 static bool isCausedByInput(const FaultCandidate &C, const Library &L) {
   constexpr size_t MinParsedBytes = 4, MaxCalls = 3;
+  // The call would succeed with a copy of that string.
+  if (C.PassesMember && C.DependsOnData && C.Kind == MemoryFault)
+    return true;
   std::vector<const api::Step *> Uses;
   for (const api::CallSite &Call : C.CallSites)
     if (const api::Step *S = L.Harness.findStep(Call.Callee);
@@ -73,6 +76,12 @@ static bool isCausedByInput(const FaultCandidate &C, const Library &L) {
          (Uses.empty() || Uses[0]->takesData());
 }
 
+static std::string findUnseenCall(const FaultCandidate &C, const Library &L) {
+  // What has got a parser's input may have failed or finished.
+  return L.Usage.findUnseenCall(C.CallSites, L.Harness,
+                                /*MayRepeat=*/!C.ParsedBytes);
+}
+
 /// Returns why nothing shows that the calls of \p C are legal, or an empty string.
 static std::string findMissingEvidence(const FaultCandidate &C,
                                        const Library &L) {
@@ -94,15 +103,14 @@ static std::string findMissingEvidence(const FaultCandidate &C,
         return !L.Harness.findStep(Call.Callee)->IsSetup;
       }) == 1)
     return "no call of " + Last + "() has succeeded";
-  return L.Usage.findUnseenCall(C.CallSites, L.Harness);
+  return findUnseenCall(C, L);
 }
 
 /// Doubts a call that fails on a new object but not after another call, such as
 /// popping an empty stack, unless a test makes it there.
 static void doubtNewObject(FaultCandidate &C, const Library &L) {
   if (!C.Cure.empty() && C.Doubt.empty() &&
-      (L.Usage.isEmpty() ||
-       !L.Usage.findUnseenCall(C.CallSites, L.Harness).empty()))
+      (L.Usage.isEmpty() || !findUnseenCall(C, L).empty()))
     C.Doubt = "the new object may need a call such as " + C.Cure + "() first";
 }
 

@@ -161,8 +161,8 @@ bool Usage::hasPair(const Step &First, const Step &Second,
   });
 }
 
-std::string Usage::findUnseenCall(const Sequence &Calls,
-                                  const Harness &H) const {
+std::string Usage::findUnseenCall(const Sequence &Calls, const Harness &H,
+                                  bool MayRepeat) const {
   const Step *Previous = nullptr;
   for (const CallSite &Call : Calls) {
     const Step &S = *H.findStep(Call.Callee);
@@ -172,8 +172,8 @@ std::string Usage::findUnseenCall(const Sequence &Calls,
       return "no test calls " + S.Name + "()";
     if (S.DestroyedType)
       continue;
-    // Loops are not seen. Only a parser is likely to have a last call.
-    if (Previous && !S.startsAfresh() && (Previous != &S || S.IsParser) &&
+    if (Previous && !S.startsAfresh() &&
+        (Previous != &S || S.IsParser || !MayRepeat) &&
         !hasPair(*Previous, S, H))
       return "no test calls " + S.Name + "() after " + Previous->Name + "()";
     Previous = &S;

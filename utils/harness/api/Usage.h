@@ -42,8 +42,10 @@ public:
   /// Returns how \p Calls depart from all examples, or an empty string.
   std::string findDeviation(const Sequence &Calls) const;
   /// Describes the first of \p Calls that no client makes after the one before it.
-  /// Returns an empty string if there is none.
-  std::string findUnseenCall(const Sequence &Calls, const Harness &H) const;
+  /// Returns an empty string if there is none. With \p MayRepeat, each call of a client
+  /// is taken to be in a loop, except that of a parser.
+  std::string findUnseenCall(const Sequence &Calls, const Harness &H,
+                             bool MayRepeat) const;
 
 private:
   bool hasPair(const Step &First, const Step &Second, const Harness &H) const;

@@ -24,7 +24,7 @@ static struct tv_block {
   uintptr_t begin, site;
   size_t size;
   unsigned left, right, mark, next_to_scan;
-  unsigned char is_live, origin, is_root, is_data, is_guessed;
+  unsigned char is_live, origin, is_root, is_data, is_guessed, is_stream;
 } tv_blocks[TV_MAX_BLOCKS];
 static unsigned tv_block_count, tv_tree, tv_epoch;
 static size_t tv_heap_size;

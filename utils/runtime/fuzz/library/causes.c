@@ -34,6 +34,11 @@ static int depends_on_numbers(const struct tv_sequence *sequence, struct fault f
   return 0;
 }
 
+static int is_destructor(const struct tv_step *step) {
+  const char *name = tv_destructors[step->needs[0]].allocated_by_library;
+  return name && !strcmp(name, step->name);
+}
+
 static const struct tv_step *find_cure(const struct tv_sequence *sequence, struct fault fault) {
   const struct tv_call *last = &sequence->calls[sequence->count - 1];
   for (const struct tv_call *call = sequence->calls; call <= last; call++)
@@ -44,7 +49,8 @@ static const struct tv_step *find_cure(const struct tv_sequence *sequence, struc
   const unsigned deadline = ticks + LONG_LIMIT;
   for (const struct tv_step *step = tv_steps; step < tv_steps + tv_step_count; step++) {
     if (step == last->step || step->needs[0] != last->step->needs[0] || ticks > deadline ||
-        !(step->flags & (step->needs[0] ? TV_UPDATES : TV_STATEFUL)) || step->flags & TV_ENTRY)
+        !(step->flags & (step->needs[0] ? TV_UPDATES : TV_STATEFUL)) || step->flags & TV_ENTRY ||
+        is_destructor(step))
       continue;
     /* An operation may need several operands. */
     struct tv_call earlier = {.step = step, .repetitions = 2};

@@ -291,6 +291,21 @@ int __wrap_close(int descriptor) {
 }
 int __wrap_fclose(FILE *file) { return tv_in_call && is_standard(file) ? 0 : __real_fclose(file); }
 
+/* The C library allocates a stream, but the caller of fopen() has to release it. */
+#define OPENS_STREAM(name)                                                \
+  FILE *__real_##name(const char *, const char *);                        \
+  FILE *__wrap_##name(const char *path, const char *access) {             \
+    FILE *file = __real_##name(path, access);                             \
+    const unsigned block = tv_in_call ? tv_block_at((uintptr_t)file) : 0; \
+    if (block && is_in_library(__builtin_return_address(0))) {            \
+      tv_blocks[block].is_stream = 1;                                     \
+      tv_blocks[block].site = TV_ALLOCATION_SITE();                       \
+    }                                                                     \
+    return file;                                                          \
+  }
+OPENS_STREAM(fopen)
+OPENS_STREAM(fopen64)
+
 /* Catches the calls of exit() that the linker cannot redirect, such as that in err(). */
 static void on_process_exit(void) {
   if (!tv_in_call)
@@ -327,7 +342,7 @@ void prepare_executions(void) {
 /*--- One execution ---*/
 
 static int is_unmarked(const struct tv_block *b) {
-  return b->is_live && b->origin == TV_BY_LIBRARY && b->mark != tv_epoch;
+  return b->is_live && (b->origin == TV_BY_LIBRARY || b->is_stream) && b->mark != tv_epoch;
 }
 
 static int has_unmarked(void) {
@@ -348,6 +363,7 @@ static void find_leaks(void) {
   for (unsigned block = 1; block <= tv_block_count; block++)
     if (is_unmarked(&tv_blocks[block])) {
       add_fault(LeakFault, tv_blocks[block].site);
+      outcome.leaks_stream |= tv_blocks[block].is_stream;
       tv_mark_block(block);
     }
 }
@@ -355,7 +371,7 @@ static void find_leaks(void) {
 void execute(const struct tv_sequence *sequence, struct execution_options options) {
   outcome.count = outcome.is_abandoned = outcome.is_slow = outcome.has_exited = 0;
   outcome.invalid_call = outcome.stuck_at = outcome.returned = 0;
-  outcome.has_failed_allocation = 0;
+  outcome.has_failed_allocation = outcome.leaks_stream = 0;
   running = sequence;
   current = options;
   if (options.detects_hangs)

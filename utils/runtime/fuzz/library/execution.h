@@ -32,7 +32,7 @@ extern struct outcome {
   struct fault faults[MAX_FAULTS];
   unsigned count, ticks;
   const struct tv_step *last_step;
-  int is_abandoned, is_slow, is_huge, has_exited;
+  int is_abandoned, is_slow, is_huge, has_exited, leaks_stream;
   int has_failed_allocation; /* In the last call of the sequence. */
   uint64_t returned; /* A bit for each call of the sequence that has been made, and has returned. */
   uintptr_t invalid_call; /* An address in the call through an invalid pointer, or 0. */

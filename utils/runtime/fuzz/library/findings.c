@@ -18,7 +18,11 @@ static int is_new(const struct tv_sequence *sequence, struct fault fault) {
   const int is_expensive = fault.kind == HangFault || fault.kind == StackFault;
   const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 14);
   return claim(tv_mix(tv_mix(key, age), (uintptr_t)fault.step + 2 * fault.region + parses)) &&
-         claim_one_of(tv_mix(key, is_expensive ? 0 : age), is_expensive ? 1 : 3);
+         claim_one_of(tv_mix(key, is_expensive ? 0 : 2 * age + parses), is_expensive ? 1 : 2);
+}
+
+static unsigned next_candidate(void) {
+  return __sync_fetch_and_add(&campaign->Progress.CandidateCount, 1);
 }
 
 static void write_trace(const struct tv_sequence *sequence, struct fault fault,
@@ -31,6 +35,8 @@ static void write_trace(const struct tv_sequence *sequence, struct fault fault,
   execute(sequence, (struct execution_options){.limit = limit_for(fault), .trace = file});
   fprintf(file, "causes %d %d %s\n", causes.is_data, causes.is_number,
           causes.cure ? causes.cure->name : "");
+  if (outcome.leaks_stream)
+    fprintf(file, "stream\n");
   if (outcome.invalid_call)
     fprintf(file, "caller %llu\n", (unsigned long long)outcome.invalid_call);
   if (proximity_to_change())
@@ -39,11 +45,35 @@ static void write_trace(const struct tv_sequence *sequence, struct fault fault,
   fclose(file);
 }
 
+/* The driver needs a test that makes the calls of a fault, and often several functions lead to one.
+ * Records a few variants of the minimal SEQUENCE that end with another function. */
+static void record_siblings(struct tv_sequence *sequence, struct fault fault) {
+  enum { MAX_CALLS = 3, MAX_SIBLINGS = 4 };
+  if (fault.kind != MemoryFault || sequence->count < 2 || sequence->count > MAX_CALLS)
+    return;
+  struct tv_call *last = &sequence->calls[sequence->count - 1];
+  const struct tv_step *own = last->step;
+  const unsigned deadline = ticks + LONG_LIMIT;
+  unsigned left = MAX_SIBLINGS;
+  for (last->step = tv_steps; left && last->step < tv_steps + tv_step_count && ticks < deadline;
+       last->step++) {
+    if (last->step == own || strcmp(last->step->fields, own->fields) ||
+        memcmp(last->step->needs, own->needs, sizeof own->needs) || last->step->flags & TV_ENTRY)
+      continue;
+    execute(sequence, (struct execution_options){.limit = NORMAL_LIMIT});
+    if (!has_fault(fault.site))
+      continue;
+    const struct causes causes = find_causes(sequence, fault);
+    write_trace(sequence, fault, causes, create_file("candidates/%llu.minimal", next_candidate()));
+    left--;
+  }
+}
+
 static void record(const uint8_t *data, size_t size, struct fault fault) {
   static struct tv_sequence sequence;
   uint8_t *copy = memcpy(malloc(size), data, size);
   tv_decode(copy, size, &sequence);
-  const unsigned number = __sync_fetch_and_add(&campaign->Progress.CandidateCount, 1);
+  const unsigned number = next_candidate();
   if (claim(fault.site))
     campaign->Progress.LastDiscovery = campaign->Progress.Executions;
   /* The process may not survive the minimization of a fault that corrupts memory. */
@@ -58,6 +88,7 @@ static void record(const uint8_t *data, size_t size, struct fault fault) {
   /* The input joins the kept corpus, so that the next campaign finds the fault at once. */
   static uint8_t encoded[2 * TV_MAX_DATA];
   write_file("candidates/%llu", number, encoded, tv_encode(&sequence, encoded, sizeof encoded));
+  record_siblings(&sequence, fault);
   free(copy);
 }
 
