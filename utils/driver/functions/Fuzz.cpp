@@ -352,14 +352,16 @@ bool fuzzesLibraries(const CheckRequest &Request) {
 }
 
 bool runFuzzer(FunctionQuery &Query) {
-  std::vector<std::string> ChangedNames;
+  EditedCode Edited;
+  if (Query.Reviewed)
+    Edited.LostNullTests = Query.Reviewed->lostNullTests();
   for (const CheckedFunction &F : Query.All)
     if (Query.Reviewed && F.IsEdited)
-      ChangedNames.insert(ChangedNames.end(),
+      Edited.Names.insert(Edited.Names.end(),
                           {F.Name, sys::path::stem(F.File).str()});
   std::optional<Library> L =
       loadLibrary(Query.Request, *Query.P, /*IsForSandbox=*/true,
-                  Query.Plan.Provers, ChangedNames);
+                  Query.Plan.Provers, Edited);
   if (!L)
     return false;
   FuzzRun Run(Query.Request, Query, std::move(*L));

@@ -108,21 +108,37 @@ bool mayHaveLostMajority(const api::Interface &Library) {
   return Checked && Checked + 1 > Unchecked - 1;
 }
 
+/// The harness passes null only where the library tests for it, and so would never show
+/// that a change has deleted that test. The base commit decides whether null was legal.
+void keepNullable(api::Interface &Library, const EditedCode &Edited) {
+  const api::CallGraph Graph(Library);
+  const auto ReachesEdit = [&](const api::Function &F) {
+    const StringSet<> Reached = Graph.reachableFrom(F.Name);
+    return any_of(Edited.Names,
+                  [&](StringRef Name) { return Reached.count(Name); });
+  };
+  for (api::Function &F : Library.Functions)
+    for (api::Variable &P : F.Parameters)
+      if (P.Ty.Kind == api::TypeKind::Pointer &&
+          Edited.LostNullTests.count(P.Name) && ReachesEdit(F))
+        P.Summary |= api::NullTested;
+}
+
 class LibraryLoader {
 public:
   LibraryLoader(const CheckRequest &Request, const Project &P,
                 Clock::time_point Deadline)
       : Request(Request), P(P), Deadline(Deadline) {}
 
-  std::optional<Library> run(bool IsForSandbox,
-                             ArrayRef<std::string> ChangedNames) {
+  std::optional<Library> run(bool IsForSandbox, const EditedCode &Edited) {
     static_cast<Project &>(L) = P;
     describeLibrary();
     if (isOver(Deadline))
       return Library();
     const bool CallsFunctions =
         !L.namesFuzzTarget() && (P.HasPublicInterface || !IsForSandbox);
-    L.Topic = join(ChangedNames, " ");
+    L.Topic = join(Edited.Names, " ");
+    keepNullable(L.Interface, Edited);
     if (CallsFunctions)
       readClients();
     Expected<api::Harness> Plan = api::planHarness(
@@ -135,7 +151,7 @@ public:
       return std::nullopt;
     }
     L.Harness = std::move(*Plan);
-    if (!ChangedNames.empty())
+    if (!Edited.Names.empty())
       L.Harness.FailsAllocations |= mayHaveLostMajority(L.Interface);
     L.Harness.FailsAllocations =
         Request.MallocMayFail.value_or(L.Harness.FailsAllocations);
@@ -340,8 +356,8 @@ private:
 std::optional<Library> loadLibrary(const CheckRequest &Request,
                                    const Project &P, bool IsForSandbox,
                                    Clock::time_point Deadline,
-                                   ArrayRef<std::string> ChangedNames) {
-  return LibraryLoader(Request, P, Deadline).run(IsForSandbox, ChangedNames);
+                                   const EditedCode &Edited) {
+  return LibraryLoader(Request, P, Deadline).run(IsForSandbox, Edited);
 }
 
 } // namespace transver

@@ -55,14 +55,21 @@ struct Library : Project {
                                           const std::string &Entry = "") const;
 };
 
+/// What the harness learns from a change under review.
+struct EditedCode {
+  /// Of its functions and files. They select further tests to learn from.
+  std::vector<std::string> Names;
+  /// The parameters that may have been optional before.
+  llvm::StringSet<> LostNullTests;
+};
+
 /// Plans the harness for \p P, which may have no steps. Unless \p IsForSandbox, it
 /// only has calls that seem harmless. Returns nothing after reporting an error.
-/// The library is empty if \p Deadline passes. \p ChangedNames are the functions and
-/// files of a change under review; they select further tests to learn from.
-std::optional<Library>
-loadLibrary(const CheckRequest &Request, const Project &P, bool IsForSandbox,
-            Clock::time_point Deadline,
-            llvm::ArrayRef<std::string> ChangedNames = {});
+/// The library is empty if \p Deadline passes.
+std::optional<Library> loadLibrary(const CheckRequest &Request,
+                                   const Project &P, bool IsForSandbox,
+                                   Clock::time_point Deadline,
+                                   const EditedCode &Edited = {});
 
 } // namespace transver
 

@@ -295,6 +295,28 @@ int Change::timesAdded(StringRef Line) const {
   return Diff.AddedLines.lookup(withoutBlanks(Line));
 }
 
+StringSet<> Change::lostNullTests() const {
+  StringMap<int> Added;
+  for (const auto &Line : Diff.AddedLines)
+    api::replaceIdentifiers(Line.getKey(), [&](StringRef Name) {
+      const size_t At = Name.data() - Line.getKeyData();
+      const StringRef Before = Line.getKey().take_front(At),
+                      After = Line.getKey().substr(At + Name.size());
+      const bool IsOperand = matchesAny(Before, "*if( *&& *|| *!"),
+                 EndsOperand = matchesAny(After, ")* &&* ||*") || After.empty();
+      if ((IsOperand && EndsOperand) || After.take_front() == "?" ||
+          matchesAny(Before, "*NULL== *NULL!=") ||
+          matchesAny(After, "==NULL* !=NULL*"))
+        Added[Name] += Line.second;
+      return "";
+    });
+  StringSet<> Names;
+  for (const auto &Name : Added)
+    if (Name.second < 0)
+      Names.insert(Name.getKey());
+  return Names;
+}
+
 bool Change::touches(ArrayRef<std::string> Files) const {
   return any_of(
       Files, [&](const std::string &File) { return !linesOf(File).empty(); });

@@ -13,7 +13,7 @@
 
 #include "driver/support/Request.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/StringMap.h"
+#include "llvm/ADT/StringSet.h"
 #include <map>
 #include <set>
 
@@ -72,6 +72,8 @@ public:
 
   /// Returns how much more often the text \p Line is added than removed, in all files.
   int timesAdded(llvm::StringRef Line) const;
+  /// Returns the names that the change compares with null less often than before.
+  llvm::StringSet<> lostNullTests() const;
   /// Returns true if \p File is not a C source in git, such as a generator's input or
   /// output. Its old version is not compiled.
   bool isGenerated(llvm::StringRef File) const;

@@ -29,6 +29,11 @@ bool hasLeadingContext(ArrayRef<Variable> Siblings) {
   });
 }
 
+const char CallbackStatus[] =
+    R"(static int callback_countdown; /* If this is N, callbacks fail from the N-th call on. */
+static int callback_status(void) { return callback_countdown > 1 ? callback_countdown--, 0 : callback_countdown; }
+)";
+
 const char CallbackInput[] =
     R"(static const char *callback_input, *callback_input_end;
 static void callback_feed(const char *data, size_t size) { callback_input_end = (callback_input = data) + size; }
@@ -54,7 +59,7 @@ std::string implementReader(ArrayRef<Type> Parts) {
     const char *Body = Last.Kind == TypeKind::Integer
                            ? "$1 ? callback_consume($0, $1 * $2) / $1 : 0"
                        : pointsTo(Last, TypeKind::Integer)
-                           ? "*$2 = callback_consume($0, $1), callback_status"
+                           ? "*$2 = callback_consume($0, $1), callback_status()"
                        : Parts[0].Kind == TypeKind::Bool
                            ? "callback_consume($0, $1) == $1"
                            : "callback_consume($0, $1)";
@@ -108,8 +113,8 @@ std::pair<StringRef, std::string> implementStatus(ArrayRef<Type> Parts) {
       Purpose = "provide";
   }
   return {Purpose,
-          Code + (Parts[0].Kind == TypeKind::Bool ? "!callback_status"
-                                                  : "callback_status")};
+          Code + (Parts[0].Kind == TypeKind::Bool ? "!callback_status()"
+                                                  : "callback_status()")};
 }
 
 /// Returns the purpose of \p Callback and an expression that implements it. The
@@ -227,7 +232,7 @@ std::string addCallback(const Type &Signature, StringRef Purpose,
   if (readsInput(Body))
     H.Callbacks["callback_feed"] = CallbackInput;
   if (Body.contains("callback_status"))
-    H.Callbacks["callback_"] = "static int callback_status;\n";
+    H.Callbacks["callback_"] = CallbackStatus;
   for (unsigned Number = 1;; ++Number) {
     std::string Name =
         "callback_" + Purpose.str() + (Number > 1 ? utostr(Number) : "");

@@ -63,11 +63,11 @@ public:
     return formatv(ChildParserBody,
                    declare(Functions[Create]->Result.Spelling, "child"),
                    Code[Create], Code[Feed], Code[Destroy],
-                   IsVoid ? "return" : "return callback_status",
+                   IsVoid ? "return" : "return callback_status()",
                    HasStatus ? "const int status = " : "",
                    IsVoid      ? ""
                    : HasStatus ? "  return status;\n"
-                               : "  return callback_status;\n",
+                               : "  return callback_status();\n",
                    int(IsTerminated));
   }
 

@@ -283,9 +283,9 @@ std::string StepBuilder::drawCallback(const Convention &C) {
   const StringRef Definition = H.Callbacks[Name];
   if (Definition.contains("callback_status") &&
       Taken.insert("callback_status").second)
-    S.Setup.push_back("callback_status = " + draw(Draw::Kind::Number, "status",
-                                                  "int @", "tv_integer(0, 1)",
-                                                  'i'));
+    S.Setup.push_back("callback_countdown = " + draw(Draw::Kind::Number,
+                                                     "failing_call", "int @",
+                                                     "tv_integer(0, 15)", 'i'));
   if (readsInput(Definition) && Taken.insert("callback_input").second) {
     const std::string Data =
         draw(Draw::Kind::Buffer, "stream", "char *@", "tv_input(1, 0)", 'd');

@@ -275,6 +275,21 @@ static int tv_add_step(struct tv_sequence *sequence, int restarts) {
   return end != at;
 }
 
+/* Inserts a call before or after another, with the same data and a similar name. Such functions
+ * often share a part of the object, as set_attribute() and clear_attribute() do. */
+static int tv_add_neighbor(struct tv_sequence *sequence) {
+  enum { DISTANCE = 8 };
+  const unsigned at = tv_random(sequence->count);
+  const struct tv_call call = sequence->calls[at];
+  const unsigned index = call.step - tv_steps + tv_random(2 * DISTANCE + 1) - DISTANCE,
+                 place = at + tv_random(2);
+  const int data = tv_data_index(call.step);
+  const struct tv_field sample = data < 0 ? (struct tv_field){0, NULL, 0} : call.fields[data];
+  return index < tv_step_count && call.step->needs[0] &&
+         tv_count_needs(&tv_steps[index], call.step->needs[0]) &&
+         tv_insert_step(sequence, place, &tv_steps[index], sample, 0) != place;
+}
+
 /* Appends a reset of the object that the call AT uses, and that call again. What the reset leaves
  * behind takes no branch of its own, so coverage would not lead there one call at a time. */
 TV_SHARED int tv_reuse_object(struct tv_sequence *sequence, unsigned at) {
@@ -310,7 +325,8 @@ static int tv_mutate_once(struct tv_sequence *sequence) {
   if (choice < 52)
     return tv_mutate_data(sequence);
   if (choice < 68)
-    return tv_keeps_calls ? tv_mutate_data(sequence) : tv_add_step(sequence, 0);
+    return tv_keeps_calls ? tv_mutate_data(sequence)
+                          : (choice < 59 && tv_add_neighbor(sequence)) || tv_add_step(sequence, 0);
   if (choice < 82) {
     struct tv_field *field = tv_pick_field(sequence, choice < 78 ? "i" : "o");
     if (field)
