@@ -41,14 +41,38 @@ char takeEscape(StringRef &Text) {
 
 struct SampleCollector {
   const SampleSearch &Search;
-  SampleSet Corpus = {}, Files = {}, Paragraphs = {}, Literals = {};
+  SampleSet Corpus = {}, Files = {}, Paragraphs = {}, Statements = {},
+            Literals = {};
   uint64_t Scanned = 0, BytesRead = 0;
+
+  /// A test script may need a framework that the sandbox lacks, but its lines and
+  /// indented blocks often run alone. They are also far cheaper to mutate.
+  void addStatements(StringRef Text) {
+    constexpr size_t MinBytes = 8, MaxBytes = 400, MaxCount = 100000;
+    const auto Add = [&](StringRef Part) {
+      if (MinBytes <= Part.size() && Part.size() <= MaxBytes &&
+          Statements.size() < MaxCount)
+        Statements.emplace(Part.trim().str() + "\n", "");
+    };
+    const char *BlockBegin = Text.begin();
+    for (const StringRef Line : split(Text, '\n')) {
+      if (Line.contains('(') || Line.trim().contains(' '))
+        Add(Line);
+      if (Line.empty() || isSpace(Line[0]))
+        continue;
+      Add(StringRef(BlockBegin, Line.begin() - BlockBegin));
+      BlockBegin = Line.end();
+    }
+  }
 
   void addFile(StringRef Path, StringRef Text) {
     const std::string Name = relativeTo(Search.Root, Path);
     (api::mentions(Name, "corp* seed*") ? Corpus : Files)
         .emplace(Text.take_front(Search.MaxBytes), Name);
-    if (!Search.SplitsText || Text.size() < 2048 || Text.contains('\0'))
+    if (!Search.SplitsText || Text.contains('\0'))
+      return;
+    addStatements(Text);
+    if (Text.size() < 2048)
       return;
     // A truncated script is a syntax error, but many of its paragraphs are not.
     for (size_t Begin = 0, End = 0;
@@ -212,16 +236,20 @@ std::vector<SampleInput> collectSamples(const SampleSearch &Search) {
   if (!Search.Root.empty())
     Collected.visit(Search.Root, /*IsTest=*/false, 0);
   std::vector<SampleInput> Samples;
-  for (const SampleSet *Set : {&Collected.Corpus, &Collected.Files,
-                               &Collected.Paragraphs, &Collected.Literals}) {
+  for (const SampleSet *Set :
+       {&Collected.Corpus, &Collected.Files, &Collected.Paragraphs,
+        &Collected.Statements, &Collected.Literals}) {
     constexpr size_t MaxOnTopic = 24;
     std::vector<SampleInput> All;
     for (const auto &[Data, Path] : *Set)
       All.push_back({Data, Path});
     for (const size_t I : findRelated(All, Search.Topic, MaxOnTopic))
       All[I].IsOnTopic = true;
+    const size_t Stride =
+        All.size() * (Set == &Collected.Statements ? 8 : 1) / Search.MaxCount +
+        1;
     for (size_t I = 0; I < All.size(); ++I)
-      if (All[I].IsOnTopic || I % (All.size() / Search.MaxCount + 1) == 0)
+      if (All[I].IsOnTopic || I % Stride == 0)
         Samples.push_back(std::move(All[I]));
   }
   for (const std::string &Dir : Search.CorpusDirs)

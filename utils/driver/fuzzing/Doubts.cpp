@@ -100,7 +100,8 @@ static std::string findMissingEvidence(const FaultCandidate &C,
   if (C.Kind == MemoryFault && !C.DependsOnData && !C.DependsOnNumber &&
       C.FailedAllocation.empty() &&
       count_if(C.CallSites, [&](const api::CallSite &Call) {
-        return !L.Harness.findStep(Call.Callee)->IsSetup;
+        const api::Step &S = *L.Harness.findStep(Call.Callee);
+        return !S.IsSetup && !S.DestroyedType;
       }) == 1)
     return "no call of " + Last + "() has succeeded";
   return findUnseenCall(C, L);

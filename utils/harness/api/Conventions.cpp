@@ -354,7 +354,8 @@ private:
       const Variable &Extent = *All[*C.Extent].Var;
       C.set(
           "TV_GUESSED",
-          hasOtherSize(C) || mentions(Extent.Name, "bit* nbits") ||
+          hasOtherSize(C) ||
+              mentions(Extent.Name, "bit* nbits charlen nchars") ||
               (IsVoid && mentions(Extent.Name, "count n nmemb nelem* nitems")));
       C.set("TV_TERMINATED",
             P.Summary & UsedAsString ||

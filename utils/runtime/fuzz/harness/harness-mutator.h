@@ -179,13 +179,14 @@ static unsigned tv_count_needs(const struct tv_step *step, int type) {
   return count;
 }
 
-/* Returns a random step that needs TYPE, or one that produces it without needing it. May return
- * NULL. */
+/* Returns a random step that needs TYPE, or one that produces it. That rarely needs it too, as the
+ * constructor of a child node does. May return NULL. */
 static const struct tv_step *tv_pick_step(int type, int is_producer) {
   const struct tv_step *picked = NULL;
+  const unsigned allowed = is_producer && !tv_random(4);
   unsigned count = 0;
   for (const struct tv_step *step = tv_steps; step < tv_steps + tv_step_count; step++)
-    if ((is_producer ? step->produces == type && !tv_count_needs(step, type)
+    if ((is_producer ? step->produces == type && tv_count_needs(step, type) <= allowed
                      : tv_count_needs(step, type) > 0) &&
         !tv_random(++count))
       picked = step;
@@ -194,8 +195,9 @@ static const struct tv_step *tv_pick_step(int type, int is_producer) {
 
 /* Inserts a call of STEP at position AT, after calls that produce the objects it lacks. SAMPLE is
  * data for their arguments. Returns the position after the call. */
-static unsigned tv_insert_step(struct tv_sequence *sequence, unsigned at,
-                               const struct tv_step *step, struct tv_field sample, unsigned depth) {
+TV_SHARED unsigned tv_insert_step(struct tv_sequence *sequence, unsigned at,
+                                  const struct tv_step *step, struct tv_field sample,
+                                  unsigned depth) {
   if (!step || depth > 3)
     return at;
   for (unsigned i = 0; i < TV_MAX_OBJECT_ARGUMENTS && step->needs[i]; i++) {

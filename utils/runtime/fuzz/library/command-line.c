@@ -76,6 +76,10 @@ void search_command_line(const struct tv_step *step, const char *probes) {
     strcat(s.options[s.option_count++], " ");
   fclose(file);
 
+  extra_ticks = LONG_LIMIT;
+  score_line(&s, "@@", 0);
+  extra_ticks = outcome.is_slow ? 0 : 2 * outcome.ticks;
+
   const char *const operands[] = {"@@", "", "@@ output"};
   for (unsigned i = 0; i < sizeof operands / sizeof *operands; i++)
     try_line(&s, "", "", operands[i]);

@@ -8,11 +8,14 @@
 #include "code.h"
 #include <dlfcn.h>
 #include <fcntl.h>
+#include <limits.h>
+#include <pthread.h>
 #include <setjmp.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
 volatile unsigned ticks;
+unsigned extra_ticks;
 struct outcome outcome;
 struct tv_comparison_log comparisons;
 unsigned chosen;
@@ -306,6 +309,36 @@ int __wrap_fclose(FILE *file) { return tv_in_call && is_standard(file) ? 0 : __r
 OPENS_STREAM(fopen)
 OPENS_STREAM(fopen64)
 
+/* A reset makes the library create its keys again, and a process has only a thousand. */
+static uint64_t created_keys[PTHREAD_KEYS_MAX / 64];
+
+int __real_pthread_key_create(pthread_key_t *, void (*)(void *)),
+    __real_pthread_key_delete(pthread_key_t),
+    __real_pthread_setspecific(pthread_key_t, const void *);
+int __wrap_pthread_key_create(pthread_key_t *key, void (*destructor)(void *)) {
+  const int error = __real_pthread_key_create(key, destructor);
+  if (!error && tv_in_call && is_in_library(__builtin_return_address(0)))
+    created_keys[*key / 64] |= UINT64_C(1) << *key % 64;
+  return error;
+}
+int __wrap_pthread_key_delete(pthread_key_t key) {
+  const int error = __real_pthread_key_delete(key);
+  if (!error)
+    created_keys[key / 64] &= ~(UINT64_C(1) << key % 64);
+  return error;
+}
+int __wrap_pthread_setspecific(pthread_key_t key, const void *value) {
+  if (tv_in_call)
+    tv_keep(value);
+  return __real_pthread_setspecific(key, value);
+}
+
+static void delete_keys(void) {
+  for (unsigned word = 0; word < PTHREAD_KEYS_MAX / 64; word++)
+    for (; created_keys[word]; created_keys[word] &= created_keys[word] - 1)
+      __real_pthread_key_delete(64 * word + __builtin_ctzll(created_keys[word]));
+}
+
 /* Catches the calls of exit() that the linker cannot redirect, such as that in err(). */
 static void on_process_exit(void) {
   if (!tv_in_call)
@@ -381,6 +414,7 @@ void execute(const struct tv_sequence *sequence, struct execution_options option
   tick_limit = mode >= CampaignFuzzTargets && options.limit < LONG_LIMIT
                    ? options.limit * ENTRY_FACTOR
                    : options.limit;
+  tick_limit += extra_ticks;
   choices_until_yes = chosen;
   tv_forget_comparisons(&comparisons);
   tv_in_execution = 1;
@@ -405,6 +439,7 @@ void execute(const struct tv_sequence *sequence, struct execution_options option
       mode != CampaignFuzzTargets || outcome.is_abandoned || tv_current->step->flags & TV_STATEFUL;
   if (resets) {
     tv_restore_state(latest_stream, options.trace);
+    delete_keys();
     tv_file_count = 0;
   }
   for (const struct tv_block *b = tv_blocks + 1; b <= tv_blocks + tv_block_count; b++)

@@ -14,6 +14,8 @@
 /* Time is measured in ticks of a timer. An entry point processes a whole file, and gets more. */
 enum { SHORT_LIMIT = 1, NORMAL_LIMIT = 8, LONG_LIMIT = 150, ENTRY_FACTOR = 5 };
 extern volatile unsigned ticks RESERVED(ticks);
+/* Is added to each limit, since an interpreter may need more than that just to start. */
+extern unsigned extra_ticks RESERVED(extra_ticks);
 
 struct fault {
   enum FaultKind kind;

@@ -11,6 +11,8 @@ extern int tv_keeps_calls RESERVED(keeps_calls);
 void tv_mutate(struct tv_sequence *sequence) RESERVED(mutate);
 int tv_cross_over(struct tv_sequence *sequence, struct tv_sequence *other) RESERVED(cross_over);
 
+unsigned tv_insert_step(struct tv_sequence *sequence, unsigned at, const struct tv_step *step,
+                        struct tv_field sample, unsigned depth) RESERVED(insert_step);
 int tv_insert_call(struct tv_sequence *sequence, unsigned at, struct tv_call call)
     RESERVED(insert_call);
 void tv_remove_call(struct tv_sequence *sequence, unsigned at) RESERVED(remove_call);

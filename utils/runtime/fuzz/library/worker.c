@@ -9,6 +9,7 @@
  *   code          the library's blocks, and the change under review
  *   schedule      chooses inputs to mutate, with `mutator`, `operands` and `tokens`
  *   sweep         varies an input systematically
+ *   neighbors     varies the calls that run a change
  *   command-line  finds the arguments for a program */
 #include "../core/signals.h"
 #include "../core/supervisor.h"
@@ -18,6 +19,7 @@
 #include "execution.h"
 #include "findings.h"
 #include "mutator.h"
+#include "neighbors.h"
 #include "operands.h"
 #include "schedule.h"
 #include "sweep.h"
@@ -34,8 +36,18 @@ static unsigned *suspended_until, huge_ticks, slow_ticks;
 /* Huge inputs get a tenth of the time. */
 int may_be_slow(void) { return huge_ticks * 10 <= ticks; }
 
+/* Allows a multiple of the mean time of the executions that end. The first ones get the most. */
+static void update_extra_ticks(void) {
+  enum { FIRST_COUNT = 16, MOST = 4 * NORMAL_LIMIT };
+  static uint64_t count, ended, total;
+  if (!outcome.is_slow && !outcome.is_huge)
+    ended++, total += outcome.ticks;
+  extra_ticks = ++count < FIRST_COUNT || 3 * total > MOST * ended ? MOST : 3 * total / (ended + 1);
+}
+
 /* A step that keeps timing out is suspended, so that the other steps get their share. */
 static void account_for_time(void) {
+  update_extra_ticks();
   if (outcome.is_huge) {
     huge_ticks += outcome.ticks;
   } else if (outcome.is_slow) {
@@ -50,7 +62,8 @@ static int has_run_seeds;
 
 int next_variant(struct tv_sequence *sequence) {
   has_run_seeds = 1;
-  if (deepen(sequence, used_stack) || (!tv_random(8) && take_failure_variant(sequence)))
+  if (deepen(sequence, used_stack) || (!tv_random(8) && take_failure_variant(sequence)) ||
+      (!tv_random(4) && take_neighbor(sequence)))
     return 1;
   if (is_walking())
     return take_step(sequence);
@@ -226,6 +239,8 @@ static void run_input(const uint8_t *data, size_t size) {
       (has_new_block && !outcome.is_slow && !outcome.is_huge &&
        (!changed_blocks.count || sweep_count < SWEEP_CAPACITY / 64)))
     enqueue_sweep(data, size);
+  if (mode == CampaignCalls && !is_rejected && proximity_to_change())
+    enqueue_neighbors(&sequence, data, size);
   if (outcome.count)
     is_rejected |= examine_faults(data, size, &sequence);
   /* An input without coverage does not enter the corpus. */
@@ -239,17 +254,17 @@ static void run_input(const uint8_t *data, size_t size) {
 }
 
 /* libFuzzer runs all seeds before it mutates one. A kept corpus may take longer than a pull request
- * has, so after some seconds, walks get three quarters of the time if a seed has reached the
- * change. */
+ * has, so after some seconds, walks get three quarters of the time if a seed has reached a
+ * changed function. */
 static void walk_between_seeds(void) {
   static uint8_t data[2 * TV_MAX_DATA];
   enum { HEAD_START = 5000000 }; /* In microseconds. */
-  if (has_run_seeds || worker->Proximity < CampaignChangedLine || !are_walks_behind(HEAD_START))
+  if (has_run_seeds || worker->Proximity < CampaignChangedFunction || !are_walks_behind(HEAD_START))
     return;
   const uintptr_t lowest_stack = __sancov_lowest_stack;
   for (int goes_on = is_walking(); goes_on; goes_on = is_within_walk()) {
     static struct tv_sequence sequence;
-    if (!take_step(&sequence))
+    if ((tv_random(4) || !take_neighbor(&sequence)) && !take_step(&sequence))
       tv_mutate(&sequence);
     const size_t size = tv_encode(&sequence, data, sizeof data);
     const uint64_t discoveries = worker->Discoveries;
