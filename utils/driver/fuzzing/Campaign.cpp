@@ -178,6 +178,9 @@ private:
         if (!isOver(Latest) && !Stop &&
             (Search.first.exitedWith(0) || !Line->empty()))
           writeCache(Key, *Line);
+        // One of the samples may have killed or stalled the search.
+        if (Line->empty() && !Search.first.exitedWith(0))
+          Line = "@@";
       }
       const std::lock_guard<std::mutex> Held(Lock);
       if (!Line->empty())

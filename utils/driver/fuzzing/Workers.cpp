@@ -30,8 +30,11 @@ std::vector<FuzzWorker> planWorkers(const api::Harness &H, unsigned Jobs) {
 }
 
 void FuzzWorker::update(const CampaignWorker &Reported, double Elapsed) {
-  if (std::exchange(Discoveries, Reported.Discoveries) != Reported.Discoveries)
+  if (std::exchange(Discoveries, Reported.Discoveries) !=
+      Reported.Discoveries) {
     LastDiscovery = Seconds;
+    ExecutionsAtDiscovery = Reported.Executions;
+  }
   // The search for command lines takes the first turns of a program.
   if (Mode != CampaignPrograms || Reported.Executions)
     Seconds += Elapsed;
@@ -41,7 +44,11 @@ double FuzzWorker::weight(const CampaignWorker &Reported) const {
   // Discoveries elsewhere are of no use to a worker that has reached the change.
   if (Reported.Proximity >= CampaignChangedFunction)
     return Reported.Proximity == CampaignChangedLine ? 6 : 3;
-  const bool IsProductive = Seconds - LastDiscovery < 1 + Seconds / 20;
+  // An interpreter runs only a few dozen inputs in a second.
+  constexpr uint64_t FewExecutions = 500;
+  const bool IsProductive =
+      Seconds - LastDiscovery < 1 + Seconds / 20 ||
+      Reported.Executions - ExecutionsAtDiscovery < FewExecutions;
   return (!IsProductive                 ? 0.125
           : Mode >= CampaignFuzzTargets ? 1
                                         : 0.5) *

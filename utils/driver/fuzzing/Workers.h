@@ -20,7 +20,7 @@ namespace transver {
 struct FuzzWorker {
   CampaignMode Mode;
   double Seconds = 0, LastDiscovery = 0; ///< On its own clock.
-  uint64_t Discoveries = 0;
+  uint64_t Discoveries = 0, ExecutionsAtDiscovery = 0;
 
   /// Notes its progress after it has run for another \p Elapsed seconds.
   void update(const CampaignWorker &Reported, double Elapsed);
