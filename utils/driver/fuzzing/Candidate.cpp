@@ -418,6 +418,9 @@ private:
         api::mentions(S.Function, "next prev* advance first find seek");
     if (!S.Doubt.empty())
       Result.Doubt = S.Doubt;
+    if (api::mentions(S.Function, "fatal *panic abort die oom") &&
+        StringRef(substitute(S.Call)).contains("callback_"))
+      Result.Doubt = "the callback may not be allowed to return";
     for (const std::string &Statement : S.Setup) {
       Body += "  " + substitute(Statement) + ";\n";
       if (S.Call.empty() || matchesAny(Statement, "callback_feed*"))

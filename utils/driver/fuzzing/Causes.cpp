@@ -3,11 +3,13 @@
 //
 // Faults of one kind are one bug if they are on the same line, if one execution shows
 // both in one function, or if they follow the same free(), failed allocation, extreme
-// argument or derived object. That is a guess, so a bug keeps the stacks of the others.
+// argument or derived object. So are failed allocations that harm one function, or leak
+// blocks from one line. That is a guess, so a bug keeps the stacks of the others.
 //
 //===----------------------------------------------------------------------===//
 
 #include "driver/fuzzing/Triage.h"
+#include "harness/api/Names.h"
 
 using namespace llvm;
 
@@ -20,6 +22,14 @@ int Triage::rankOf(const FaultCandidate &C) {
 
 /// A message of this length is unlikely to recur by chance.
 constexpr size_t DistinctiveMessageSize = 80;
+
+/// Identifies the line that has allocated the block of \p Leak.
+static std::string allocatedAt(const LibraryBug &Leak) {
+  for (const SourceLine &Frame : Leak.Stacks[0].Frames)
+    if (!api::mentions(Frame.Function, "*alloc *dup"))
+      return Frame.Function + std::to_string(Frame.Line);
+  return "";
+}
 
 /// Returns true if \p A and \p B probably have one cause.
 static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
@@ -51,10 +61,15 @@ static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
       return At.Function == Y.Where.Function && At.Line == Y.Where.Line;
     });
   };
+  // One repair handles the failures in a function, and often those after one constructor.
+  const bool FailAllocations = !A.Trigger.FailedAllocation.empty() &&
+                               !B.Trigger.FailedAllocation.empty();
   return (A.Where.File == B.Where.File &&
           A.Where.Function == B.Where.Function &&
-          (Shows(A, B) || Shows(B, A) || !B.isCertain() ||
-           A.isInterrupted())) ||
+          (Shows(A, B) || Shows(B, A) || !B.isCertain() || A.isInterrupted() ||
+           FailAllocations)) ||
+         (FailAllocations && A.Trigger.Kind == LeakFault &&
+          Agree(allocatedAt(A), allocatedAt(B))) ||
          (A.Trigger.Kind == LeakFault && Shows(A, B) && Shows(B, A)) ||
          // A long assertion that is repeated states one invariant.
          (A.Trigger.Kind == AssertionFault &&
@@ -65,6 +80,18 @@ static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
          Agree(A.Trigger.FailedAllocation, B.Trigger.FailedAllocation) ||
          (A.Trigger.Kind == MemoryFault &&
           Agree(A.Trigger.Derivation, B.Trigger.Derivation));
+}
+
+/// Returns the stack of \p Fault, without the frames in which it allocates as \p Known does.
+static std::vector<SourceLine> distinctFrames(const LibraryBug &Fault,
+                                              const LibraryBug &Known) {
+  const ArrayRef<SourceLine> Frames = Fault.Stacks[0].Frames;
+  if (Fault.Trigger.Kind != LeakFault ||
+      allocatedAt(Fault) != allocatedAt(Known))
+    return Frames;
+  return Frames.drop_until([&](const SourceLine &Frame) {
+    return Frame.Function == Fault.Where.Function;
+  });
 }
 
 std::vector<LibraryBug> Triage::groupByCause(std::vector<LibraryBug> Faults) {
@@ -90,9 +117,13 @@ std::vector<LibraryBug> Triage::groupByCause(std::vector<LibraryBug> Faults) {
     if (Fault.isCertain() && none_of(Same->Stacks, [&](const CallStack &Known) {
           return Known.Frames[0].Line == Top[0].Line &&
                  (Top.size() < 2 || Known.Frames.size() < 2 ||
-                  Known.Frames[1].Function == Top[1].Function);
+                  Known.Frames[1].Function == Top[1].Function) &&
+                 any_of(Known.Frames, [&](const SourceLine &Frame) {
+                   return Frame.Function == Fault.Where.Function;
+                 });
         }))
-      Same->Stacks.push_back({SimilarFaultTitle.str(), Fault.Stacks[0].Frames});
+      Same->Stacks.push_back(
+          {SimilarFaultTitle.str(), distinctFrames(Fault, *Same)});
   }
   llvm::sort(Bugs, [](const LibraryBug &A, const LibraryBug &B) {
     return std::tuple(!A.isCertain(), A.Where.File, A.Where.Line) <

@@ -245,7 +245,11 @@ private:
     std::vector<std::pair<StringRef, api::Interface>> Clients;
     StringSet<> Insiders;
     for (const auto &[File, Program] : ProgramOf) {
-      Clients.emplace_back(Program, scanCalls(readRegularFile(File, MaxBytes)));
+      const std::string Text = readRegularFile(File, MaxBytes);
+      Clients.emplace_back(Program, scanCalls(Text));
+      if (!isCXXFile(File))
+        for (api::ClientTable &Table : scanTables(Text))
+          L.Usage.addTable(std::move(Table));
       if (!Program.empty() &&
           any_of(Clients.back().second.Functions,
                  [&](const api::Function &F) { return Public.count(F.Name); }))

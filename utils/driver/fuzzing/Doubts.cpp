@@ -65,6 +65,10 @@ static bool isCausedByInput(const FaultCandidate &C, const Library &L) {
     return true;
   if (Uses.size() > 1)
     return false;
+  // A helper that no test calls may expect its caller to have seen some input.
+  if (!C.HasData && Uses.size() == 1 && Uses[0]->takesData() &&
+      !Uses[0]->IsParser && !L.Usage.calls(Uses[0]->Name))
+    return false;
   // Given to an object, a number may have to fit its state.
   if (C.DependsOnNumber && C.Kind != HangFault &&
       all_of(C.CallSites, [&](const api::CallSite &Call) {

@@ -83,6 +83,14 @@ void removeBrokenPart(api::Harness &H, StringRef Source, StringRef Line,
       Lost = Name;
       Definition.clear();
     }
+  // Another of the clients' tables can stand in for a broken one.
+  for (api::Step &S : H.Steps)
+    for (api::Draw &D : S.Draws)
+      if (const auto Other = find_if(
+              D.Choices, [&](StringRef Each) { return Each != Lost + "()"; });
+          Other != D.Choices.end())
+        std::replace(D.Choices.begin(), D.Choices.end(), Lost + "()",
+                     std::string(*Other));
   H.removeSteps([&](const api::Step &S) {
     std::string Code = S.Comment + S.Call + join(S.Setup, ";");
     for (const api::Draw &D : S.Draws)

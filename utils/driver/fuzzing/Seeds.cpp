@@ -97,6 +97,9 @@ static SampleSearch searchFor(const CheckRequest &Request, const Library &L) {
   Search.Topic = L.Topic;
   for (const std::string &Header : L.Harness.Headers)
     Search.LibraryNames += sys::path::stem(Header).str() + " ";
+  for (const api::Step &S : L.Harness.Steps)
+    if (S.Entry == api::EntryKind::Program)
+      Search.LibraryNames += S.Function + " ";
   return Search;
 }
 

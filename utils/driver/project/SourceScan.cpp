@@ -5,6 +5,7 @@
 #include "harness/api/Names.h"
 #include "shared/Wildcards.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
 
@@ -103,7 +104,79 @@ void scanBody(StringRef &Text, api::Function &F) {
   }
 }
 
+/// Returns the names that \p Source seems to declare.
+StringSet<> declaredNames(StringRef Source) {
+  StringSet<> Names;
+  for (const Directive &D : directivesIn(Source))
+    if (D.Name == "define")
+      Names.insert(D.Operands.take_while(isIdentifierChar));
+  for (StringRef Token, Last; !(Token = takeToken(Source)).empty();
+       Last = Token)
+    if (isIdentifierChar(Token[0]) && !isDigit(Token[0]) && !Last.empty() &&
+        (Last == "*" || isIdentifierChar(Last[0])) &&
+        !matchesAny(Last, "return case else"))
+      Names.insert(Token);
+  return Names;
+}
+
+/// Consumes the rest of a list in braces, and returns its tokens.
+std::vector<StringRef> takeInitializer(StringRef &Text) {
+  std::vector<StringRef> Tokens;
+  for (int Depth = 1; Depth && !Text.empty();) {
+    const StringRef Token = Tokens.emplace_back(takeToken(Text));
+    Depth += (Token == "{") - (Token == "}");
+  }
+  return Tokens;
+}
+
 } // namespace
+
+std::vector<api::ClientTable> scanTables(StringRef Source) {
+  constexpr size_t MaxBytes = 16 << 10;
+  struct Table {
+    StringRef ElementType;
+    std::vector<std::string> Definitions; ///< Its own is the last.
+  };
+  const StringSet<> Declared = declaredNames(Source);
+  StringMap<Table> Defined;
+  std::vector<api::ClientTable> Passed;
+  std::vector<StringRef> Tokens(6), Callees;
+  while (!Tokens.emplace_back(takeToken(Source)).empty()) {
+    const StringRef Token = Tokens.back(), Last = Tokens.end()[-2];
+    if (Token == "(")
+      Callees.push_back(Last);
+    if (const auto It = Defined.find(Token);
+        It != Defined.end() && !Callees.empty())
+      Passed.push_back({Callees.back().str(), It->second.ElementType.str(),
+                        Token.str(), join(It->second.Definitions, " ")});
+    if (Token == ")" && !Callees.empty())
+      Callees.pop_back();
+    if (Token != "{" || join(Tokens.end() - 4, Tokens.end(), "") != "[]={")
+      continue;
+    const StringRef Name = Tokens.end()[-5], Start = Source;
+    Table New = {Tokens.end()[-6], {}};
+    bool IsPortable = true;
+    for (const StringRef Part : takeInitializer(Source))
+      if (const auto It = Defined.find(Part); It != Defined.end())
+        copy_if(It->second.Definitions, std::back_inserter(New.Definitions),
+                [&](const std::string &Each) {
+                  return !is_contained(New.Definitions, Each);
+                });
+      else
+        IsPortable &= !Declared.count(Part);
+    std::string Body = Start.drop_back(Source.size()).str();
+    IsPortable &= !matchesAny(Body, "*//* *\n#* *\\\n*");
+    std::replace_if(Body.begin(), Body.end(), isSpace, ' ');
+    New.Definitions.push_back(
+        formatv("static {0}{1} {2}[] = {{{3};",
+                Tokens.end()[-7] == "struct" ? "struct " : "", New.ElementType,
+                Name, Body));
+    Defined.erase(Name);
+    if (IsPortable && join(New.Definitions, "").size() <= MaxBytes)
+      Defined[Name] = std::move(New);
+  }
+  return Passed;
+}
 
 api::Interface scanCalls(StringRef Source) {
   api::Interface Unit;

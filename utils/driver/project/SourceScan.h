@@ -10,7 +10,7 @@
 #ifndef TRANSVER_DRIVER_PROJECT_SOURCESCAN_H
 #define TRANSVER_DRIVER_PROJECT_SOURCESCAN_H
 
-#include "harness/api/Interface.h"
+#include "harness/api/Usage.h"
 #include <string>
 #include <vector>
 
@@ -37,6 +37,10 @@ std::vector<std::string> assertionSwitches(llvm::StringRef Source);
 /// call. The body of a loop counts twice. A function that takes a pointer to a
 /// struct has one such parameter, and all else is empty.
 api::Interface scanCalls(llvm::StringRef Source);
+
+/// Returns the arrays `T name[] = {...}` that \p Source passes to functions, unless they
+/// seem to need anything else that it defines.
+std::vector<api::ClientTable> scanTables(llvm::StringRef Source);
 
 } // namespace transver
 

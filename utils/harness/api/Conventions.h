@@ -49,6 +49,8 @@ struct Convention {
   /// The value of a Constant, the bounds `LEAST, MOST` of a Number, the
   /// function through which a Descriptor is passed, or a special Callback.
   std::string Text = {};
+  /// If not empty, a Constant is any of these.
+  std::vector<std::string> Choices = {};
 
   bool has(llvm::StringRef Flag) const {
     return llvm::is_contained(Flags, Flag);

@@ -8,6 +8,7 @@
 #include "shared/LibraryTable.h"
 #include "shared/Wildcards.h"
 #include "llvm/Support/FormatVariadic.h"
+#include <set>
 
 using namespace llvm;
 
@@ -136,6 +137,8 @@ private:
 
   Error addCall(const Function &F) {
     CallConvention Call = guessConvention(F, API);
+    for (Convention &C : Call.Parameters)
+      useClientTables(F, C);
     applyStatedPreconditions(F, Call);
     for (const std::string &Rule : Library.Conventions) {
       Expected<bool> Applies = applyRule(Rule, F, Call);
@@ -160,6 +163,32 @@ private:
       if (C.has("TV_DESTROYED"))
         considerDestructor(F, C);
     return Error::success();
+  }
+
+  /// A constructor may take a schema, whose rules only the clients know. Lets \p C be one of
+  /// the largest tables that they pass there.
+  void useClientTables(const Function &F, Convention &C) {
+    constexpr size_t MaxTables = 24;
+    const Type &Element = pointee(C.Var->Ty);
+    if (Element.Kind != TypeKind::Record || C.Extent ||
+        !isConstructorName(F.Name) || API.initializedBy(F) == C.Var)
+      return;
+    std::set<std::pair<int64_t, std::string>> Bodies;
+    for (const ClientTable &T : Clients.tablesFor(F.Name))
+      if (is_contained(split(Element.Spelling, ' '), T.ElementType))
+        Bodies.emplace(-T.Definition.size(),
+                       T.Definition + " return " + T.Name + ";");
+    for (const std::string &Body : make_second_range(Bodies)) {
+      if (C.Choices.size() == MaxTables)
+        break;
+      const std::string Name = "client_table_" + utostr(++TableCount) + "_";
+      H.Callbacks[Name] = "static " +
+                          declare(C.Var->Ty.Spelling, Name + "(void)") + " { " +
+                          Body + " }\n";
+      C.Choices.push_back(Name + "()");
+      C.R = Role::Constant;
+      C.Flags.clear();
+    }
   }
 
   /// A file is always ready and is no socket. Returns the function that makes
@@ -341,6 +370,7 @@ private:
   const PublicInterface API;
   const CallGraph Graph;
   Harness H;
+  unsigned TableCount = 0;
   StringSet<> AppliedRules;
   /// Orders the destructors of a type; the least is preferred.
   StringMap<std::tuple<bool, bool, size_t, size_t>> Ranks;

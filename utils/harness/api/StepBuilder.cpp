@@ -352,7 +352,7 @@ std::string StepBuilder::drawArgument(const Convention &C) {
   case Role::Number:
     return drawNumber(C);
   case Role::Constant:
-    return C.Text;
+    return C.Choices.empty() ? C.Text : drawChoice(V, C.Choices);
   case Role::Extent:
   case Role::Unsupported:
     break;

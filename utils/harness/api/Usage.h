@@ -17,6 +17,13 @@
 
 namespace transver::api {
 
+/// An array of structs that a client defines and passes to a function, such as a schema.
+struct ClientTable {
+  std::string Callee, ElementType, Name;
+  /// One line of C that defines it, and the tables to which it refers.
+  std::string Definition;
+};
+
 class Usage {
 public:
   Usage() = default;
@@ -31,6 +38,13 @@ public:
   void addClient(const Interface &Client, const llvm::StringSet<> &Public,
                  bool IsCompiled);
 
+  void addTable(ClientTable Table) {
+    Tables[Table.Callee].push_back(std::move(Table));
+  }
+
+  std::vector<ClientTable> tablesFor(llvm::StringRef Function) const {
+    return Tables.lookup(Function);
+  }
   bool isEmpty() const { return Fragments.empty(); }
   bool calls(llvm::StringRef Function) const { return Called.count(Function); }
   /// Returns the calls in each callback that a client passes to \p Function.
@@ -61,6 +75,7 @@ private:
   std::vector<Fragment> Fragments;
   llvm::StringSet<> Called;
   std::vector<Sequence> Examples;
+  llvm::StringMap<std::vector<ClientTable>> Tables;
   llvm::StringMap<std::vector<Sequence>> CallbackBodies;
   /// The clients' functions that call a public function directly, by its name.
   llvm::StringMap<llvm::StringSet<>> Callers;

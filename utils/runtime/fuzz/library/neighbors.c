@@ -4,8 +4,8 @@
 #include "code.h"
 #include "mutator.h"
 
-enum { MAX_CALLS = 6, MAX_INPUTS = 32 };
-enum place { BEFORE_LAST, AFTER_LAST, AS_FIRST, PLACE_COUNT };
+enum { MAX_CALLS = 6, MAX_INPUTS = 1024, MAX_NEAR_CHANGE = 32, COMMON_CAPACITY = 8 };
+enum place { FILLING, BEFORE_LAST, AFTER_LAST, AS_FIRST, PLACE_COUNT };
 
 /* Those with the same number of calls. `number` counts the neighbors that have been tried. */
 static struct {
@@ -13,12 +13,10 @@ static struct {
   unsigned count, total;
 } pending[MAX_CALLS + 1];
 
-void enqueue_neighbors(const struct tv_sequence *sequence, const uint8_t *data, size_t size) {
+static int is_shorter_way_to_change(const struct tv_sequence *sequence) {
   /* For each changed block, the fewest calls that have reached it, or 0. */
   static uint8_t *fewest;
   fewest = fewest ? fewest : calloc(changed_blocks.count, 1);
-  if (sequence->count > MAX_CALLS)
-    return;
   unsigned gain = 0;
   for (unsigned i = 0; i < changed_blocks.count; i++) {
     const unsigned block = changed_blocks.indices[i];
@@ -28,7 +26,18 @@ void enqueue_neighbors(const struct tv_sequence *sequence, const uint8_t *data, 
     gain = gain > campaign->Proximity[block] ? gain : campaign->Proximity[block];
   }
   /* A changed parser has hundreds of blocks, which need other data rather than other calls. */
-  if (!gain || pending[sequence->count].total >= MAX_INPUTS / (gain == CampaignChangedLine ? 1 : 2))
+  return gain &&
+         pending[sequence->count].total < MAX_NEAR_CHANGE / (gain == CampaignChangedLine ? 1 : 2);
+}
+
+void enqueue_neighbors(const struct tv_sequence *sequence, const uint8_t *data, size_t size,
+                       int has_new_block) {
+  if (!sequence->count || sequence->count > MAX_CALLS ||
+      pending[sequence->count].count == MAX_INPUTS)
+    return;
+  const struct tv_step *last = sequence->calls[sequence->count - 1].step;
+  if (changed_blocks.count ? !is_shorter_way_to_change(sequence)
+                           : !has_new_block || !last->needs[0] || last->flags & TV_PARSER)
     return;
   pending[sequence->count].total++;
   pending[sequence->count].inputs[pending[sequence->count].count++] =
@@ -59,9 +68,17 @@ static int add_call(struct tv_sequence *sequence, const struct tv_step *step, en
         call.fields[i] = sample;
     return tv_insert_call(sequence, 0, call);
   }
-  const unsigned at = sequence->count - (place == BEFORE_LAST);
-  return (uses_type(sequence, step->needs[0]) || step->flags & TV_STATEFUL) &&
-         tv_insert_step(sequence, at, step, sample, 0) != at;
+  const int type = sequence->calls[sequence->count - 1].step->needs[0];
+  if (place == FILLING ? !(step->flags & TV_UPDATES) || !type || step->needs[0] != type
+                       : !uses_type(sequence, step->needs[0]) && !(step->flags & TV_STATEFUL))
+    return 0;
+  const unsigned at = sequence->count - (place != AFTER_LAST),
+                 end = tv_insert_step(sequence, at, step, sample, 0);
+  if (end != at && place == FILLING) {
+    sequence->calls[end - 1].repetitions = COMMON_CAPACITY - 1;
+    sequence->calls[end - 1].stride = 1;
+  }
+  return end != at;
 }
 
 int take_neighbor(struct tv_sequence *sequence) {
@@ -71,7 +88,7 @@ int take_neighbor(struct tv_sequence *sequence) {
       /* The latest one has probably come furthest. */
       struct tv_field *input = &pending[calls].inputs[pending[calls].count - 1];
       tv_decode(input->data, input->size, &variant);
-      while (input->number < PLACE_COUNT * tv_step_count) {
+      while (input->number < (changed_blocks.count ? PLACE_COUNT : 1) * tv_step_count) {
         const unsigned index = input->number++;
         if (add_call(&variant, &tv_steps[index % tv_step_count], index / tv_step_count))
           return *sequence = variant, 1;

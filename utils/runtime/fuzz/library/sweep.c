@@ -87,8 +87,16 @@ static int vary_field(struct tv_call *call, unsigned position, size_t *index) {
   return 1;
 }
 
+/* The first counts fill a container whose capacity is a power of two. */
+static int repeat_call(struct tv_call *call, size_t *index) {
+  static const uint8_t repetitions[] = {7, 6, 15, 14, 3, 2, 1, 4, 5, 8, 9, 16, 31, 32, 64};
+  if (!tv_is_repeatable(call->step) || !selects(index, sizeof repetitions))
+    return 0;
+  call->repetitions = repetitions[*index];
+  return call->stride = 1;
+}
+
 static int vary_call(struct tv_call *call, size_t *index) {
-  static const uint8_t repetitions[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 14, 15, 16, 31, 32, 64};
   if (call->step->flags & TV_ENTRY)
     return vary_field(call, 0, index);
   for (unsigned i = 0; call->step->fields[i]; i++)
@@ -96,10 +104,7 @@ static int vary_call(struct tv_call *call, size_t *index) {
       return 1;
   if (tv_may_fail(call->step) && selects(index, SWEPT_ALLOCATIONS))
     return call->failing_allocation = 1 + *index;
-  if (!tv_is_repeatable(call->step) || !selects(index, sizeof repetitions))
-    return 0;
-  call->repetitions = repetitions[*index];
-  return call->stride = 1;
+  return 0;
 }
 
 /* Returns 0 if there are no more than INDEX variants. */
@@ -108,8 +113,12 @@ static int vary_sequence(struct tv_sequence *sequence, size_t index) {
   if (count && tv_reuse_object(sequence, count - 1) && selects(&index, 1))
     return 1;
   sequence->count = count;
-  for (unsigned back = 1; back <= SWEPT_CALLS && back <= sequence->count; back++)
-    if (vary_call(&sequence->calls[sequence->count - back], &index))
+  /* The time often suffices only for the first variants. The call before the last sets its state.
+   */
+  struct tv_call *const end = sequence->calls + count;
+  for (unsigned back = 1; back <= SWEPT_CALLS && back <= count; back++)
+    if ((back < count && back < SWEPT_CALLS && repeat_call(end - back - 1, &index)) ||
+        vary_call(end - back, &index) || (back == 1 && repeat_call(end - 1, &index)))
       return 1;
   return 0;
 }

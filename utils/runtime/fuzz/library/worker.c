@@ -9,7 +9,7 @@
  *   code          the library's blocks, and the change under review
  *   schedule      chooses inputs to mutate, with `mutator`, `operands` and `tokens`
  *   sweep         varies an input systematically
- *   neighbors     varies the calls that run a change
+ *   neighbors     varies its calls systematically
  *   command-line  finds the arguments for a program */
 #include "../core/signals.h"
 #include "../core/supervisor.h"
@@ -239,8 +239,8 @@ static void run_input(const uint8_t *data, size_t size) {
       (has_new_block && !outcome.is_slow && !outcome.is_huge &&
        (!changed_blocks.count || sweep_count < SWEEP_CAPACITY / 64)))
     enqueue_sweep(data, size);
-  if (mode == CampaignCalls && !is_rejected && proximity_to_change())
-    enqueue_neighbors(&sequence, data, size);
+  if (mode == CampaignCalls && !is_rejected)
+    enqueue_neighbors(&sequence, data, size, has_new_block);
   if (outcome.count)
     is_rejected |= examine_faults(data, size, &sequence);
   /* An input without coverage does not enter the corpus. */
