@@ -34,7 +34,7 @@ static struct {
   unsigned site, remaining, site_count;
   uintptr_t sites[255];
 } tv_failure;
-static unsigned tv_allocation_count; /* Since tv_enter(). */
+static unsigned tv_allocation_count, tv_has_refused; /* Since tv_enter(). */
 static __thread volatile int tv_in_execution, tv_in_call, tv_in_allocator;
 
 static unsigned tv_priority(unsigned block) {
@@ -173,7 +173,6 @@ static enum tv_origin tv_origin_of(const char *caller) {
 
 static int tv_is_failing(uintptr_t site) {
   unsigned index = 0;
-  tv_allocation_count++;
   while (index < tv_failure.site_count && tv_failure.sites[index] != site)
     index++;
   if (index == tv_failure.site_count && index < tv_failure.site)
@@ -182,13 +181,18 @@ static int tv_is_failing(uintptr_t site) {
 }
 
 static int tv_refuses(size_t size, enum tv_origin origin, uintptr_t site) {
-  if (size > TV_MAX_BLOCK_SIZE || tv_heap_size > TV_MAX_HEAP_SIZE ||
-      tv_block_count > TV_MAX_BLOCKS - 1024)
-    TV_ON_LIMIT(size > TV_MAX_BLOCK_SIZE);
-  else if (origin == TV_BY_LIBRARY && size && tv_failure.remaining && tv_is_failing(site))
+  const int is_counted = origin == TV_BY_LIBRARY && size, is_huge = size > TV_MAX_BLOCK_SIZE;
+  tv_allocation_count += is_counted;
+  /* Input that asks for gigabytes is the usual way to make an allocation fail. */
+  if (is_counted && !tv_has_refused &&
+      ((size >= 1 << 30 && tv_allocations_fail) || (tv_failure.remaining && tv_is_failing(site)))) {
+    tv_has_refused = 1;
     TV_TRACE("failed %llx %u", (unsigned long long)site, tv_allocation_count);
-  else
+  } else if (is_huge || tv_heap_size > TV_MAX_HEAP_SIZE || tv_block_count > TV_MAX_BLOCKS - 1024) {
+    TV_ON_LIMIT(is_huge);
+  } else {
     return 0;
+  }
   errno = ENOMEM;
   return 1;
 }

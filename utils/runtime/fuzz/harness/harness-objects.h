@@ -268,7 +268,7 @@ int tv_ready(void) {
 
 void tv_enter(void) {
   TV_TRACE("call");
-  tv_allocation_count = 0;
+  tv_allocation_count = tv_has_refused = 0;
   tv_in_call = 1;
 }
 

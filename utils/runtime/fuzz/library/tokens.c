@@ -32,6 +32,16 @@ static int replace_number(struct tv_field *text, struct span old) {
       sprintf((char *)digits, tv_random(5) ? "%llu" : "-%llu", (unsigned long long)value));
 }
 
+static int is_quote(uint8_t c) { return c == '"' || c == '\''; }
+
+/* Puts the start of an escape or of a multibyte character, or its rest, at an end of a string. */
+static int break_string(struct tv_field *text, size_t at) {
+  static const uint8_t bytes[] = {0x80, 0xc3, 0xe2, 0xf0, 0xff, '\\', '%', 0};
+  const struct span quotes = span_at(*text, at, is_quote);
+  return quotes.begin < quotes.end &&
+         replace_range(text, quotes.begin + tv_random(2), 0, &bytes[tv_random(sizeof bytes)], 1);
+}
+
 int delete_tokens(struct tv_field *text) {
   int (*const belongs)(uint8_t) = tv_random(2) ? is_in_line : is_in_word;
   const struct span first = span_at(*text, tv_random(text->size), belongs);
@@ -43,7 +53,7 @@ int delete_tokens(struct tv_field *text) {
 int mutate_tokens(struct tv_field *text, size_t at, struct tv_field donor) {
   const struct span word = span_at(*text, at, is_in_word), line = span_at(*text, at, is_in_line);
   struct span part;
-  switch (tv_random(8)) {
+  switch (tv_random(9)) {
   case 0:
     return replace_number(text, word);
   case 1:
@@ -63,6 +73,8 @@ int mutate_tokens(struct tv_field *text, size_t at, struct tv_field donor) {
     part = (struct span){word.begin - (word.begin > 0), word.end};
     text->number = TV_PUMP(part.begin, (uint8_t)(part.end - part.begin), 1 + tv_random(12));
     return 1;
+  case 7:
+    return break_string(text, at);
   default:
     return delete_tokens(text);
   }
