@@ -4,6 +4,7 @@
 #include "driver/fuzzing/Seeds.h"
 #include "driver/execution/Corpus.h"
 #include "driver/execution/Samples.h"
+#include "driver/fuzzing/TestCommands.h"
 #include "driver/project/SourceScan.h"
 #include "driver/support/Files.h"
 #include "harness/api/Names.h"
@@ -192,6 +193,33 @@ void writeProbes(const Library &L, const std::string &Entry,
   }
 }
 
+/// Writes seeds that run the program \p S as its tests do, each on a few \p Samples.
+static void writeTestCommands(const Library &L, const api::Step &S,
+                              ArrayRef<SampleInput> Samples,
+                              const SeedDirs &Dirs) {
+  constexpr size_t SamplesPerCommand = 3;
+  size_t Turn = 0;
+  for (const auto &Command : findTestCommands(L.Root, S.Function)) {
+    std::vector<const SampleInput *> Fitting;
+    for (const bool MustMatch : {true, false})
+      if (Fitting.empty())
+        copy_if(make_pointer_range(Samples), std::back_inserter(Fitting),
+                [&](const SampleInput *Each) {
+                  return !MustMatch ||
+                         (!Each->Path.empty() &&
+                          sys::path::extension(Each->Path) == Command.second);
+                });
+    for (size_t I = 0; I < SamplesPerCommand; ++I) {
+      const std::string Data =
+          Fitting.empty() ? "a 1\n" : Fitting[Turn++ % Fitting.size()]->Data;
+      writeCorpusFile(Dirs.Others, encodeCall(S, [&](const api::Draw &D) {
+                        return std::pair(
+                            0, &D == S.Draws.data() ? Data : Command.first);
+                      }));
+    }
+  }
+}
+
 void writeEntrySeeds(const Library &L, api::EntryKind Kind,
                      ArrayRef<SampleInput> Samples,
                      const StringMap<std::string> &CommandLines,
@@ -203,6 +231,9 @@ void writeEntrySeeds(const Library &L, api::EntryKind Kind,
       for (const std::string &Word : api::wordsOf(S.Function))
         ++WordCounts[Word];
       writeCorpusFile(Dirs.Others, encodeCalls(&S, "@@"));
+      if (Kind == api::EntryKind::Program && L.IsWholeBuild &&
+          !L.isExample(S.Name))
+        writeTestCommands(L, S, Samples, Dirs);
       if (S.Entry == api::EntryKind::FuzzTarget || CommandLines.count(S.Name))
         Steps.push_back(&S);
     }
