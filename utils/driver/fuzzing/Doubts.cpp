@@ -19,6 +19,7 @@
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "harness/api/Names.h"
+#include "shared/Wildcards.h"
 
 using namespace llvm;
 
@@ -144,6 +145,20 @@ static bool mayUseRawPointer(const LibraryBug &Bug) {
          api::mentions(C.Input, "toptr fromptr ffi unsafe peek poke");
 }
 
+/// Returns true if \p Bug writes past any input once a flag is set, as a parser does that
+/// works in place and expects padding.
+static bool mayExpectPadding(const LibraryBug &Bug, const api::Harness &H) {
+  const FaultCandidate &C = Bug.Trigger;
+  return C.DependsOnNumber && !C.DependsOnData && C.FailedAllocation.empty() &&
+         Bug.Stacks.size() == 1 &&
+         matchesAny(Bug.Message, "heap-buffer-overflow*write*") &&
+         any_of(H.findStep(C.CallSites.back().Callee)->Draws,
+                [](const api::Draw &D) {
+                  return D.Field == 'd' && D.K == api::Draw::Kind::Buffer &&
+                         !StringRef(D.Spelling).contains("const");
+                });
+}
+
 static bool isLeakOfProgram(const FaultCandidate &C, const api::Harness &H) {
   return C.Kind == LeakFault && !C.Entry.empty() &&
          H.findStep(C.Entry)->Entry == api::EntryKind::Program;
@@ -202,6 +217,8 @@ void Triage::doubtLocation(LibraryBug &Bug) const {
     doubtNewObject(Bug.Trigger, L);
   if (Bug.Trigger.Kind == HangFault && isInInterpreter(Bug))
     Bug.Trigger.Doubt = "the input may be a script that does not terminate";
+  if (mayExpectPadding(Bug, L.Harness))
+    Bug.Trigger.Doubt = "a flag may promise that the input has room to spare";
   if (mayUseRawPointer(Bug))
     Bug.Trigger.Doubt = "the input may be a script that uses raw pointers";
 }

@@ -256,6 +256,8 @@ private:
     case TypeKind::Pointer:
       return roleOfIndirect(C);
     case TypeKind::Record:
+      if (!API.findRecord(Element.Name))
+        return Role::Unsupported;
       if (P.Summary & Written || (P.IsDeclaredAsArray && !Element.IsConst))
         return Role::Output;
       return all_of(API.findRecord(Element.Name)->Members,
