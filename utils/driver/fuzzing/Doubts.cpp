@@ -251,6 +251,20 @@ void Triage::compareWithOwnBuild(LibraryBug &Bug) {
     Bug.Trigger.Doubt = "several libraries define '" + Name + "'";
 }
 
+/// Returns true if \p Bug is reported in \p Function, or in one that it calls directly.
+static bool isWithin(const LibraryBug &Bug, StringRef Function) {
+  return Bug.Where.Function == Function ||
+         any_of(ArrayRef<SourceLine>(Bug.Stacks[0].Frames).take_front(2),
+                [&](const SourceLine &Frame) {
+                  return Frame.Function == Function;
+                });
+}
+
+/// Returns the message of \p Bug without the direction and the size of an access.
+static StringRef faultOf(const LibraryBug &Bug) {
+  return StringRef(Bug.Message).split(" in a ").first;
+}
+
 /// Decides which of the faults \p Found of one reproducer the change has caused.
 /// Returns false if the base commit has not run it.
 bool Triage::compareWithBase(std::vector<LibraryBug> &Found) {
@@ -292,13 +306,14 @@ bool Triage::compareWithBase(std::vector<LibraryBug> &Found) {
       Bug.Trigger.Doubt =
           "it is in unchanged code, and its reproducer does not run on " +
           Earlier->Base;
-    // The change may have moved or rewritten the faulty line.
+    // The change may have moved or rewritten the faulty line, also into a caller or callee.
     const auto IsSame = [&](const LibraryBug &Other) {
       return Other.Property == Bug.Property &&
              (LineOf(Other) == LineOf(Bug) ||
               Earlier->timesAdded(LineOf(Other)) < 0 ||
-              (Other.Where.Function == Bug.Where.Function &&
-               Other.Message == Bug.Message) ||
+              ((isWithin(Other, Bug.Where.Function) ||
+                isWithin(Bug, Other.Where.Function)) &&
+               faultOf(Other) == faultOf(Bug)) ||
               Bug.isInterrupted());
     };
     if (Old && any_of(*Old, IsSame)) {
