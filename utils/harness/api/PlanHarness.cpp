@@ -7,6 +7,7 @@
 #include "harness/api/StepBuilder.h"
 #include "shared/LibraryTable.h"
 #include "shared/Wildcards.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
 #include <set>
 
